@@ -158,6 +158,7 @@ export class FixturePlayer implements Player {
       notes: [],
       scene: null,
       schedulingAttempt: null,
+      schedulingReview: null,
       view: { at: 0, step: 0, event: null, objects: [] },
       way: { way: '' },
       traceHash: { hash: '', events: 10 },

@@ -7,12 +7,13 @@ import type { Actor, Answers, ClusterWorld, Moment, Past } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { type Explanation, explanation, type Reason as ReasonOf } from '../explanation';
 import { lastNoted, lastTransition } from '../noted';
+import { reviewOf } from './review';
 import { filterFor } from './sim/algorithm';
 import { schedulingChart } from './sim/cycleCharts';
 import { profileOf } from './sim/plugins';
 import { UNSCHEDULABLE } from './sim/plugins/nodeUnschedulable';
 import { DEFAULT_SCHEDULER } from './sim/schedulerTurn';
-import type { Attempt, NodeRefusal, NodeScore, SchedulerState } from './types';
+import type { Attempt, NodeRefusal, NodeScore, Review, SchedulerState } from './types';
 
 /** Why a pod is where it is, or why it is nowhere yet. */
 type Sentence =
@@ -50,6 +51,13 @@ export const answers = {
     /** Everything that the newest search for a pod's node has found out; null = there was none. */
     schedulingAttempt: ({ history, world, step }, { pod }: { readonly pod: string }) =>
       newestAttempt(history, world, step, keyIn(pod) ?? pod),
+    /** The newest search for a pod's node, with every filter's verdict on every node; null = there was none. */
+    schedulingReview: ({ history, world, step }, { pod }: { readonly pod: string }) => {
+      const ends = (['scheduled', 'unschedulable'] as const).flatMap(
+        (reason) => decisionOf(history, world, step, keyIn(pod) ?? pod, reason) ?? [],
+      );
+      return ends.length === 0 ? null : reviewAt(history, Math.max(...ends));
+    },
   },
   explain({ history, world, step }, selection) {
     const key = keyIn(selection);
@@ -137,6 +145,16 @@ function decisionOf(
     ({ name }) => lastNoted(history, step, reason, name, ({ data }) => data.pod === key) ?? [],
   );
   return events.length === 0 ? null : Math.max(...events);
+}
+
+/** The search that ended in `event`, on what it knew. */
+function reviewAt(history: Past, event: number): Review | null {
+  const to = history.event(event)?.to;
+  const state = schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
+  if (state?.cycle == null) return null;
+  const { queued, snapshot } = state.cycle;
+  const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
+  return { ...reviewOf(profileOf(state.release), queued.pod, snapshot), node: String(drawn ?? '') };
 }
 
 function explainPod(history: Past, world: ClusterWorld, step: number, key: string): Why | null {

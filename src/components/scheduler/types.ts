@@ -250,6 +250,41 @@ export interface Preemption {
   readonly victims: readonly Pod[];
 }
 
+/** A message, cut where it counts nodes. Its pieces, one after the other, are its text. */
+export type Wording = readonly (string | Fragment)[];
+export interface Fragment {
+  /** Which half of the message it stands in. */
+  readonly of: 'filter' | 'preemption';
+  /** `2 Insufficient cpu`; without a number where the pod is refused before any node is asked. */
+  readonly text: string;
+  /** `Insufficient cpu`. */
+  readonly reason: string;
+  /** Those that it counts. */
+  readonly nodes: readonly string[];
+}
+
+/** A search with all that boards, figures and remedies need; plain data. */
+export interface Review extends Pick<Attempt, 'refused' | 'tied' | 'node' | 'preemption'> {
+  readonly pod: Pod;
+  readonly requests: Amounts;
+  /** Why it is not tried at all; the rest says what would happen without that. */
+  readonly gate: PluginRefusal | null;
+  /** In the order in which they are asked. `isSkipped`: it has nothing to say about this pod. */
+  readonly filters: readonly { readonly plugin: string; readonly isSkipped: boolean }[];
+  readonly nodes: readonly NodeReview[];
+  /** Of `FailedScheduling`; empty = a node is feasible. */
+  readonly wording: Wording;
+}
+export interface NodeReview extends Pick<NodeInfo, 'name' | 'allocatable' | 'requested'> {
+  readonly labels: Readonly<Record<string, string>>;
+  /** false = the search had enough nodes before, or knew which ones are worth asking. */
+  readonly wasAsked: boolean;
+  /** Of all filters, in their order; the scheduler hears only the first. Empty = feasible. */
+  readonly refusals: readonly PluginRefusal[];
+  /** null = it was not scored. */
+  readonly score: NodeScore | null;
+}
+
 /** As a bystander sees it. Pods have the ids of their own views: `pod/default/web`. */
 export interface SchedulerView {
   readonly kind: 'scheduler';

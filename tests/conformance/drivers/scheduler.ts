@@ -7,6 +7,7 @@ import {
   prioritize,
   tiedIn,
 } from '../../../src/components/scheduler/sim/algorithm';
+import { textOf } from '../../../src/components/scheduler/sim/fitError';
 import type { PluginFactory } from '../../../src/components/scheduler/sim/framework';
 import {
   NO_NODES,
@@ -242,7 +243,11 @@ function preempted(given: Case): CaseFailure | null {
     return { message: 'best node', expected: expect.bestNodeAnyOf, actual: best?.node };
   if (expect.message !== undefined) {
     const said = defaultPreemption(RELEASE).postFilter?.(failure);
-    const failed = differ('message', { reason: expect.message }, said);
+    const failed = differ(
+      'message',
+      expect.message,
+      said && 'reason' in said && textOf(said.reason),
+    );
     if (failed !== null) return failed;
   }
   if (expect.nominatedNode !== undefined)
@@ -272,8 +277,8 @@ function cycled(given: Case): CaseFailure | null {
   const isFound = found.feasible.length > 0;
   const scores =
     found.feasible.length > 1 ? prioritize(profile, pod, found.feasible, snapshot) : [];
-  const { message, preemption } = isFound
-    ? { message: undefined, preemption: null }
+  const { wording, preemption } = isFound
+    ? { wording: undefined, preemption: null }
     : giveUp(profile, pod, snapshot, found);
   const perPlugin: Record<string, Record<string, number>> = {};
   for (const { node, plugins } of scores)
@@ -287,7 +292,7 @@ function cycled(given: Case): CaseFailure | null {
       }),
     ),
     feasible: snapshot.order.filter((node) => found.feasible.includes(node)),
-    message,
+    message: wording && textOf(wording),
     pluginScores: perPlugin,
     totals: Object.fromEntries(scores.map(({ node, total }) => [node, total])),
     selectedAnyOf: scores.length > 0 ? inOrder(tiedIn(scores)) : found.feasible,

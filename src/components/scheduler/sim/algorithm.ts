@@ -9,15 +9,16 @@ import type {
   PluginRefusal,
   PluginScore,
   Snapshot,
+  Wording,
 } from '../types';
-import { fitError } from './fitError';
+import { fitError, noneOf } from './fitError';
 import { type Failure, unresolvable } from './framework';
 import { priorityOf, withPod } from './nodeCache';
 import type { Enabled } from './plugins';
 
 /** How a node is found for a pod: pure, step by step, with everything that was looked at (scheduler schedule_one.go). */
 
-type Profile = readonly Enabled[];
+export type Profile = readonly Enabled[];
 
 /** Fewer nodes than this are all asked. */
 const FEASIBLE_LEAST = 100;
@@ -78,7 +79,7 @@ interface PreFilteredPod {
   readonly asked: Profile;
 }
 
-function preFilter(profile: Profile, pod: Pod, snapshot: Snapshot): PreFilteredPod {
+export function preFilter(profile: Profile, pod: Pod, snapshot: Snapshot): PreFilteredPod {
   const asked: Enabled[] = [];
   const narrowedBy: string[] = [];
   const lists: (readonly string[])[] = [];
@@ -183,15 +184,15 @@ export function giveUp(
   pod: Pod,
   snapshot: Snapshot,
   { refused, refusals, narrowedBy }: Filtered,
-): Pick<Attempt, 'preemption' | 'nominated' | 'message'> {
-  const nodes = snapshot.order.length;
+): Pick<Attempt, 'preemption' | 'nominated'> & { readonly wording: Wording } {
+  const { order } = snapshot;
   const none = { preemption: null, nominated: '' };
-  if (nodes === 0) return { ...none, message: 'no nodes available to schedule pods' };
-  const absent = Array.from({ length: nodes - refusals.length }, () => [unsatisfied(narrowedBy)]);
-  const head =
-    refused !== null
-      ? `${fitError(nodes, [])} ${refused.reasons.join(', ')}.`
-      : fitError(nodes, [...refusals.map(({ reasons }) => reasons), ...absent]);
+  if (order.length === 0) return { ...none, wording: ['no nodes available to schedule pods'] };
+  const reason = refused?.reasons.join(', ');
+  const head: Wording =
+    reason === undefined
+      ? fitError('filter', order, refusals, unsatisfied(narrowedBy))
+      : [noneOf(order), { of: 'filter', text: reason, reason, nodes: order }, '.'];
   const failure: Failure = {
     pod,
     snapshot,
@@ -199,19 +200,18 @@ export function giveUp(
     isBeforeFilter: refused !== null,
     filter: filterFor(profile, pod, snapshot),
   };
-  const reasons: string[] = [];
+  let tail: Wording = [];
   let nominated = '';
   for (const { plugin } of profile) {
     const said = plugin.postFilter?.(failure);
     if (said === undefined) continue;
     if ('preemption' in said) {
       const { preemption } = said;
-      return { preemption, nominated: preemption.node, message: head };
+      return { preemption, nominated: preemption.node, wording: head };
     }
-    if (said.ends === true) return { ...none, message: `${head} ${said.reason}` };
+    if (said.ends === true) return { ...none, wording: [...head, ' ', ...said.reason] };
     if (said.waits === true) nominated = pod.status?.nominatedNodeName ?? '';
-    reasons.push(said.reason);
+    tail = [...tail, tail.length === 0 ? ' ' : ', ', ...said.reason];
   }
-  const tail = reasons.length === 0 ? '' : ` ${reasons.join(', ')}`;
-  return { preemption: null, nominated, message: `${head}${tail}` };
+  return { preemption: null, nominated, wording: [...head, ...tail] };
 }

@@ -5,6 +5,7 @@ import type { Attempt, Filtered, QueuedPod, SchedulingCycle } from '../types';
 import { findFeasibleNodes, giveUp, prioritize, tiedIn } from './algorithm';
 import { bind } from './binding';
 import { IDLE, type SchedulingEvent, schedulingChart } from './cycleCharts';
+import { textOf } from './fitError';
 import { snapshotOf } from './nodeCache';
 import { profileOf } from './plugins';
 import { type SchedulerTurn, set } from './schedulerTurn';
@@ -53,9 +54,10 @@ export function proceed(turn: SchedulerTurn): void {
   }
   const attempt = attemptOf(cycle, found);
   if (found.feasible.length === 0) {
-    const given = giveUp(profile, pod, snapshot, found);
-    move(turn, cycle, 'DECIDED', given.message);
-    refuse(turn, cycle, { ...attempt, ...given });
+    const { wording, ...given } = giveUp(profile, pod, snapshot, found);
+    const message = textOf(wording);
+    move(turn, cycle, 'DECIDED', message);
+    refuse(turn, cycle, { ...attempt, ...given, message });
     return;
   }
   const scores = prioritize(profile, pod, found.feasible, snapshot);

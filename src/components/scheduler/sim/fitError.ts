@@ -1,12 +1,40 @@
-/**
- * The text of `FailedScheduling` (scheduler framework/types.go, FitError).
- */
+import type { Fragment, NodeRefusal, Wording } from '../types';
 
-/** `0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu.` `reasons`: those of each node. */
-export function fitError(nodes: number, reasons: readonly (readonly string[])[]): string {
-  const counts = new Map<string, number>();
-  for (const reason of reasons.flat()) counts.set(reason, (counts.get(reason) ?? 0) + 1);
-  // Sorted as texts: `10 …` stands before `2 …`.
-  const told = [...counts].map(([reason, count]) => `${count} ${reason}`).sort();
-  return `0/${nodes} nodes are available:${told.length === 0 ? '' : ` ${told.join(', ')}.`}`;
+/** The text of `FailedScheduling` (scheduler framework/types.go, FitError). */
+
+export type Counted = Pick<NodeRefusal, 'node' | 'reasons'>;
+
+/**
+ * `0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu.` A node counts once for each of its reasons;
+ * `otherwise` is said of all nodes that `counted` does not have.
+ */
+export function fitError(
+  of: Fragment['of'],
+  all: readonly string[],
+  counted: readonly Counted[],
+  otherwise: string,
+): Wording {
+  const named = new Set(counted.map(({ node }) => node));
+  const rest = all.filter((node) => !named.has(node));
+  const byReason = new Map<string, string[]>(rest.length === 0 ? [] : [[otherwise, rest]]);
+  for (const { node, reasons } of counted)
+    for (const reason of reasons) {
+      const nodes = byReason.get(reason) ?? [];
+      nodes.push(node);
+      byReason.set(reason, nodes);
+    }
+  const fragments = [...byReason]
+    .map(([reason, nodes]): Fragment => ({ of, text: `${nodes.length} ${reason}`, reason, nodes }))
+    // Sorted as texts: `10 …` stands before `2 …`.
+    .sort((a, b) => (a.text < b.text ? -1 : 1));
+  return [noneOf(all), ...fragments.flatMap((one, i) => (i === 0 ? [one] : [', ', one])), '.'];
+}
+
+export function noneOf(all: readonly string[]): string {
+  return `0/${all.length} nodes are available: `;
+}
+
+/** As the event has it. */
+export function textOf(wording: Wording): string {
+  return wording.map((piece) => (typeof piece === 'string' ? piece : piece.text)).join('');
 }

@@ -9,6 +9,7 @@ import type {
   Preemption,
   Refusal,
   Snapshot,
+  Wording,
 } from '../types';
 
 /**
@@ -72,7 +73,7 @@ export interface Failure {
 /** `ends`: no other plugin is asked. `waits`: for those who leave already; the pod keeps its nomination. */
 export type PostFiltered =
   | { readonly preemption: Preemption }
-  | { readonly reason: string; readonly ends?: true; readonly waits?: true };
+  | { readonly reason: Wording; readonly ends?: true; readonly waits?: true };
 
 export function unresolvable(reason: string, ...operands: Values[]): Refusal {
   return { code: 'UnschedulableAndUnresolvable', reasons: [reason], operands };

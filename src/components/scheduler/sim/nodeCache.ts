@@ -14,11 +14,13 @@ export const NO_NODES: NodeCache = {
   withAffinity: SortedMap.of(),
 };
 
-/** Resources that are followed only for plugins to look into, with their versions. */
-export const LISTED: Readonly<Record<keyof Snapshot['objects'], string>> = {
-  namespaces: 'v1',
-  services: 'v1',
-  replicasets: 'apps/v1',
+/** Resources that are followed only for plugins to look into. */
+export const LISTED: Readonly<
+  Record<keyof Snapshot['objects'], { readonly apiVersion: string; readonly kind: string }>
+> = {
+  namespaces: { apiVersion: 'v1', kind: 'Namespace' },
+  services: { apiVersion: 'v1', kind: 'Service' },
+  replicasets: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
 };
 
 /** undefined = the node has no such label. */

@@ -58,7 +58,7 @@ export const schedulerProcess = processOf<SchedulerState>({
     const running = 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed';
     follow(turn, 'pods', { apiVersion: 'v1', resource: 'pods', query: running });
     follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query: '' });
-    for (const [resource, apiVersion] of Object.entries(LISTED))
+    for (const [resource, { apiVersion }] of Object.entries(LISTED))
       follow(turn, resource, { apiVersion, resource, query: '' });
     campaign(turn);
   },

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Preemption } from '../../types';
-import { fitError } from '../fitError';
+import { type Counted, fitError } from '../fitError';
 import type { Failure, PluginFactory } from '../framework';
 import { priorityOf, withoutPod, withPod } from '../nodeCache';
 
@@ -12,22 +12,20 @@ export const defaultPreemption: PluginFactory = () => ({
   name: 'DefaultPreemption',
   postFilter: (failure) => {
     const obstacle = whyNotEligible(failure);
-    if (obstacle !== null) return { reason: `preemption: ${obstacle}`, waits: true };
+    if (obstacle !== null) return { reason: [`preemption: ${obstacle}`], waits: true };
     const { candidates, reasons } = findCandidates(failure);
     const preemption = leastHarmful(candidates);
     if (preemption !== null) return { preemption };
-    const nodes = failure.snapshot.order.length;
-    const others = Array.from({ length: nodes - reasons.length }, () => [
-      'Preemption is not helpful for scheduling',
-    ]);
-    return { reason: `preemption: ${fitError(nodes, [...reasons, ...others])}` };
+    const otherwise = 'Preemption is not helpful for scheduling';
+    const counts = fitError('preemption', failure.snapshot.order, reasons, otherwise);
+    return { reason: ['preemption: ', ...counts] };
   },
 });
 
 interface Candidates {
   readonly candidates: readonly Preemption[];
   /** Why it would not help on the other nodes that were tried. */
-  readonly reasons: readonly (readonly string[])[];
+  readonly reasons: readonly Counted[];
 }
 
 /** Tries it on nodes that refuse the pod for what others take up there; among very many, enough is enough. */
@@ -36,11 +34,11 @@ export function findCandidates(failure: Failure): Candidates {
   const worth = refusals.filter(({ code }) => code === 'Unschedulable');
   const enough = Math.max(100, Math.trunc(worth.length / 10));
   const candidates: Preemption[] = [];
-  const reasons: (readonly string[])[] = [];
+  const reasons: Counted[] = [];
   for (const { node } of worth) {
     // It was asked, so it is there.
     const found = victimsOn(snapshot.nodes.get(node) as NodeInfo, failure);
-    if ('refused' in found) reasons.push(found.refused);
+    if ('refused' in found) reasons.push({ node, reasons: found.refused });
     else candidates.push({ node, victims: found.victims });
     if (candidates.length >= enough) break;
   }

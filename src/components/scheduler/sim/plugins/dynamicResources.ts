@@ -9,6 +9,6 @@ export const dynamicResources: PluginFactory = () => ({
   postFilter: ({ isBeforeFilter }) =>
     // It looks for what it has noted before filtering, and gives up: the event says so.
     isBeforeFilter
-      ? { reason: 'not found', ends: true }
-      : { reason: 'no new claims to deallocate' },
+      ? { reason: ['not found'], ends: true }
+      : { reason: ['no new claims to deallocate'] },
 });

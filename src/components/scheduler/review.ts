@@ -1,0 +1,81 @@
+import { SortedMap } from '../../kernel/sortedMap';
+import { keyOf } from '../../kube/api';
+import type { KubeObject, Node, Pod } from '../../kube/types';
+import {
+  filterFor,
+  findFeasibleNodes,
+  gateOf,
+  giveUp,
+  type Profile,
+  preFilter,
+  prioritize,
+  tiedIn,
+} from './sim/algorithm';
+import { LISTED, NO_NODES, placePod, putNode, snapshotOf } from './sim/nodeCache';
+import { requestsOf } from './sim/podRequests';
+import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
+
+/**
+ * A search, done again for somebody who watches: by the scheduler's own functions, and with what it has no time for.
+ * It stops at a node's first refusal and when it has enough nodes; here every filter is asked about every node.
+ * `node` stays empty where chance would decide.
+ */
+export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review {
+  const found = findFeasibleNodes(profile, pod, snapshot);
+  const { feasible, refused } = found;
+  const scores = feasible.length > 1 ? prioritize(profile, pod, feasible, snapshot) : [];
+  const tied = feasible.length > 1 ? tiedIn(scores) : feasible;
+  const given = feasible.length === 0 ? giveUp(profile, pod, snapshot, found) : null;
+  const filters = profile
+    .filter(({ plugin }) => plugin.preFilter !== undefined || plugin.filter !== undefined)
+    .map((one) => {
+      const before = preFilter([one], pod, snapshot);
+      const isSkipped = before.asked.length === 0;
+      return { plugin: one.plugin.name, isSkipped, before, ask: filterFor([one], pod, snapshot) };
+    });
+  const asked = new Set([...feasible, ...found.refusals.map(({ node }) => node)]);
+  const scoreOf = new Map(scores.map((score) => [score.node, score]));
+  const nodes = snapshot.order.map((name): NodeReview => {
+    const info = snapshot.nodes.get(name) as NodeInfo; // the order names no others
+    return {
+      name,
+      labels: info.node?.metadata.labels ?? {},
+      allocatable: info.allocatable,
+      requested: info.requested,
+      wasAsked: asked.has(name),
+      refusals: filters.flatMap(({ before, ask }) => before.refused ?? ask(info) ?? []),
+      score: scoreOf.get(name) ?? null,
+    };
+  });
+  return {
+    pod,
+    requests: requestsOf(pod).requests,
+    gate: gateOf(profile, pod),
+    refused,
+    filters: filters.map(({ plugin, isSkipped }) => ({ plugin, isSkipped })),
+    nodes,
+    tied,
+    node: tied.length === 1 ? (tied[0] ?? '') : '',
+    preemption: given?.preemption ?? null,
+    wording: given?.wording ?? [],
+  };
+}
+
+/** What a scheduler would know that has just listed these objects; kinds that it does not follow are passed over. */
+export function snapshotFrom(objects: readonly KubeObject[]): Snapshot {
+  const all = <O extends KubeObject>(kind: string) =>
+    objects.filter((one): one is O => one.kind === kind);
+  let cache = all<Node>('Node').reduce(putNode, NO_NODES);
+  const nominated = [];
+  for (const pod of all<Pod>('Pod')) {
+    const { phase, nominatedNodeName } = pod.status ?? {};
+    if (phase === 'Succeeded' || phase === 'Failed') continue;
+    if (pod.spec.nodeName) cache = placePod(cache, pod, pod.spec.nodeName);
+    else if (nominatedNodeName) nominated.push({ pod, node: nominatedNodeName });
+  }
+  const informers = Object.entries(LISTED).map(([resource, { kind }]) => [
+    resource,
+    { objects: all(kind).reduce((map, one) => map.with(keyOf(one), one), SortedMap.of()) },
+  ]);
+  return snapshotOf(cache, 0, nominated, Object.fromEntries(informers));
+}
