@@ -7,13 +7,12 @@ import type { Actor, Answers, ClusterWorld, Moment, Past } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { type Explanation, explanation, type Reason as ReasonOf } from '../explanation';
 import { lastNoted, lastTransition } from '../noted';
+import { distinctRefusals, sayRefusal } from './refusalWords';
 import { reviewOf } from './review';
-import { filterFor } from './sim/algorithm';
 import { schedulingChart } from './sim/cycleCharts';
 import { profileOf } from './sim/plugins';
-import { UNSCHEDULABLE } from './sim/plugins/nodeUnschedulable';
 import { DEFAULT_SCHEDULER } from './sim/schedulerTurn';
-import type { Attempt, NodeRefusal, NodeScore, Review, SchedulerState } from './types';
+import type { Attempt, NodeScore, PluginRefusal, Review, SchedulerState } from './types';
 
 /** Why a pod is where it is, or why it is nowhere yet. */
 type Sentence =
@@ -30,17 +29,7 @@ type Sentence =
   | 'podGated'
   | 'podOfNobody'
   | 'noScheduler';
-type ReasonCode =
-  | 'total'
-  | 'lacksRoom'
-  | 'hasTaint'
-  | 'lacksLabel'
-  | 'portTaken'
-  | 'tooSkewed'
-  | 'keptApart'
-  | 'lacksCompany'
-  | 'failsNext'
-  | 'filteredOut';
+type ReasonCode = 'total' | 'failsNext' | 'filteredOut';
 
 type Why = Explanation<Sentence, ReasonCode>;
 type Reason = ReasonOf<ReasonCode>;
@@ -183,7 +172,12 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
     const refused = decisionOf(history, world, step, key, 'unschedulable');
     const at = refused === null ? undefined : history.event(refused)?.at;
     const dated = { ...values, ...(at !== undefined && { tried: (at / 1e6).toFixed(1) }) };
-    return explainAttempt(queued.last, dated, refused, nextRefusals(history, refused));
+    return explainAttempt(
+      queued.last,
+      dated,
+      refused,
+      refused === null ? null : reviewAt(history, refused),
+    );
   }
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return condition?.reason === 'SchedulerError'
@@ -191,51 +185,22 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
     : explanation('podQueued', values);
 }
 
-/**
- * The scheduler stops at a node's first refusal, and whoever mends that meets the next. So the other filters are asked
- * here, about what was known to the search that ended in `event`.
- */
-function nextRefusals(history: Past, event: number | null): readonly NodeRefusal[] {
-  if (event === null) return [];
-  const to = history.event(event)?.to;
-  const state = schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
-  if (state?.cycle?.found == null) return [];
-  const { queued, snapshot, found } = state.cycle;
-  // A cordon is also written as a taint, which is no second reason.
-  const cordoned = new Set(
-    found.refusals.filter(({ plugin }) => plugin === 'NodeUnschedulable').map(({ node }) => node),
-  );
-  return profileOf(state.release).flatMap((one) => {
-    const filter = filterFor([one], queued.pod, snapshot);
-    return found.refusals.flatMap(({ node, plugin }) => {
-      const info = snapshot.nodes.get(node);
-      if (plugin === one.plugin.name || info?.node == null) return [];
-      const { spec } = info.node;
-      const taints = (spec?.taints ?? []).filter(
-        ({ key }) => key !== UNSCHEDULABLE.key || !cordoned.has(node),
-      );
-      return filter({ ...info, node: { ...info.node, spec: { ...spec, taints } } }) ?? [];
-    });
-  });
-}
-
 /** What a search has decided, and what spoke for and against each node. */
 function explainAttempt(
   { node, nodes, tied, scores, feasible, refusals, message }: Attempt,
   values: { readonly pod: string },
   event: number | null = null,
-  next: readonly NodeRefusal[] = [],
+  review: Review | null = null,
 ): Why {
+  // The scheduler stops at a node's first refusal, and whoever mends that meets the next.
+  const all = new Map(review?.nodes.map((one) => [one.name, one.refusals]));
   const reasons = [
     ...scores.map((score) => ofScore(score, node, event)),
     ...refusals.flatMap((refusal) => [
-      ofRefusal(refusal, event),
-      ...next
-        .filter((one) => one.node === refusal.node)
-        .map((one) => {
-          const { code, values: compared } = ofRefusal(one, null);
-          return reason('failsNext', { ...compared, code }, null);
-        }),
+      ofRefusal('filteredOut', refusal.node, refusal, event),
+      ...distinctRefusals(all.get(refusal.node) ?? [])
+        .filter(({ plugin }) => plugin !== refusal.plugin)
+        .map((one) => ofRefusal('failsNext', refusal.node, one, null)),
     ]),
   ];
   if (node === '') return explanation('podNowhere', { ...values, nodes }, message, reasons);
@@ -258,26 +223,9 @@ function ofScore(
   return reason('total', { member: node, total, parts }, event, node === chosen);
 }
 
-/** In the numbers that the plugin has compared, where it has any. */
-function ofRefusal({ node, reasons, operands }: NodeRefusal, event: number | null): Reason {
-  const [first = {}] = operands;
-  const member = node;
-  if ('resource' in first) {
-    const room = operands.map(
-      ({ resource, request, used, allocatable }) =>
-        `${resource} ${printed(resource, request)} > ${printed(resource, Number(allocatable) - Number(used))}`,
-    );
-    return reason('lacksRoom', { member, room: room.join(', ') }, event);
-  }
-  if (first.taint !== undefined) return reason('hasTaint', { member, taint: first.taint }, event);
-  if (first.missing !== undefined)
-    return reason('lacksLabel', { member, missing: first.missing }, event);
-  if (first.port !== undefined && first.pod !== undefined)
-    return reason('portTaken', { member, port: first.port, pod: first.pod }, event);
-  if ('maxSkew' in first) return reason('tooSkewed', { member, ...first }, event);
-  if ('domain' in first)
-    return reason('pod' in first ? 'keptApart' : 'lacksCompany', { member, ...first }, event);
-  return reason('filteredOut', { member, reasons: reasons.join(', ') }, event);
+function ofRefusal(code: ReasonCode, node: string, refusal: PluginRefusal, event: number | null) {
+  const words = { en: sayRefusal(refusal, 'en'), ko: sayRefusal(refusal, 'ko') };
+  return reason(code, { member: node, ...words }, event);
 }
 
 function reason(
@@ -287,16 +235,6 @@ function reason(
   holds = false,
 ): Reason {
   return { code, values, holds, event, at: null };
-}
-
-const UNITS = ['Ti', 'Gi', 'Mi', 'Ki'] as const;
-
-/** As people write quantities: `500m`, `2Gi`. */
-function printed(resource: unknown, amount: unknown): string {
-  const value = Number(amount);
-  if (resource === 'cpu') return value % 1000 === 0 ? String(value / 1000) : `${value}m`;
-  const at = UNITS.findIndex((_, i) => value !== 0 && value % 1024 ** (UNITS.length - i) === 0);
-  return at < 0 ? String(value) : `${value / 1024 ** (UNITS.length - at)}${UNITS[at]}`;
 }
 
 function explainNote(history: Past, event: SimEvent, { reason, data }: Note): Why | null {

@@ -74,7 +74,7 @@ it('tells why a pod is where it is, with the total of each node', async () => {
     'web goes to node-b: its total of 474 is the highest.',
     'node-b 474: TaintToleration 3×100, NodeResourcesFit 78, NodeResourcesBalancedAllocation 96, ImageLocality 0',
     'node-a 461: TaintToleration 3×100, NodeResourcesFit 68, NodeResourcesBalancedAllocation 93, ImageLocality 0',
-    'node-c has a taint that the pod does not tolerate: team=x:NoSchedule',
+    'node-c taint team=x:NoSchedule',
   ];
   expect((await why())?.told).toEqual(told);
   // The moment of the decision says the same.
@@ -94,8 +94,8 @@ it('tells why a pod is nowhere, in the numbers that were compared', async () => 
     because: expect.stringMatching(/^0\/2 nodes are available: 1 Insufficient cpu, /),
     told: [
       'No node can take web. It was last tried at 4.4 s.',
-      'node-a has too little room: cpu 1500m > 1',
-      'node-b has a taint that the pod does not tolerate: team=x:NoSchedule',
+      'node-a cpu: wants 1500m, 1 free',
+      'node-b taint team=x:NoSchedule',
     ],
   });
   // Each reason leads to the moment of the refusal.
@@ -127,9 +127,9 @@ it('tells what a node would refuse next', async () => {
     podOf({ nodeSelector: { disk: 'ssd' } }),
   );
   expect((await why())?.told.slice(1)).toEqual([
-    expect.stringContaining('node-a has not what the pod wants'),
-    'node-a besides, has too little room: cpu 1500m > 1',
-    expect.stringContaining('node-b has not what the pod wants'),
+    expect.stringContaining('node-a no label'),
+    'node-a besides, cpu: wants 1500m, 1 free',
+    expect.stringContaining('node-b no label'),
   ]);
 });
 
@@ -143,7 +143,7 @@ it('tells of every filter that refuses, and of a cordon once', async () => {
     podOf({ nodeSelector: { disk: 'ssd' } }),
   );
   expect((await why())?.told.slice(1)).toEqual(
-    ['were unschedulable', 'team=x', 'disk', 'cpu 1500m'].map((part) =>
+    ['cordoned', 'team=x', 'disk', 'cpu: wants 1500m'].map((part) =>
       expect.stringContaining(part),
     ),
   );

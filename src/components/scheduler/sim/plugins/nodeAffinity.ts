@@ -1,5 +1,13 @@
-import { isMet, matches } from '../../../../kube/labelSelectors';
-import type { Affinity, Node, NodeSelectorTerm, Pod, Requirement } from '../../../../kube/types';
+import { isMet, matches, requirementsOf } from '../../../../kube/labelSelectors';
+import type {
+  Affinity,
+  Labels,
+  Node,
+  NodeSelectorTerm,
+  Pod,
+  Requirement,
+} from '../../../../kube/types';
+import type { Values } from '../../../explanation';
 import { normalized, type PluginFactory, type PreFiltered, unresolvable } from '../framework';
 
 type NodeAffinity = NonNullable<Affinity['nodeAffinity']>;
@@ -31,11 +39,15 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
     filter: (pod, { node }) => {
       if (node === null) return null;
       if (!meetsRequired(addedAffinity, node))
-        return unresolvable("node(s) didn't match scheduler-enforced node affinity");
+        return unresolvable(
+          "node(s) didn't match scheduler-enforced node affinity",
+          ...unmetBy(node, addedAffinity),
+        );
       if (isWanted(pod, node)) return null;
-      return unresolvable("node(s) didn't match Pod's node affinity/selector", {
-        missing: missingOf(pod, node),
-      });
+      return unresolvable(
+        "node(s) didn't match Pod's node affinity/selector",
+        ...unmetBy(node, pod.spec.affinity?.nodeAffinity, pod.spec.nodeSelector),
+      );
     },
     preScore: ({ spec }) =>
       preferredIn(spec.affinity?.nodeAffinity).length + preferredIn(addedAffinity).length === 0
@@ -102,18 +114,26 @@ function meetsTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm
   );
 }
 
-/** In short what the pod wants and the node has not: `disktype=ssd`. */
-function missingOf({ spec }: Pod, { metadata: { labels = {} } }: Node): string {
-  const selected = Object.entries(spec.nodeSelector ?? {})
-    .filter(([key, value]) => labels[key] !== value)
-    .map(([key, value]) => `${key}=${value}`);
-  if (selected.length > 0) return selected.join(', ');
-  const wanted = (termsOf(spec.affinity?.nodeAffinity) ?? []).flatMap(
-    ({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields],
-  );
-  return wanted.map(printed).join(', ');
-}
-
-function printed({ key, operator, values = [] }: Requirement): string {
-  return values.length === 0 ? `${key} ${operator}` : `${key} ${operator} [${values.join(' ')}]`;
+/**
+ * What is asked of a node in vain, each with the value that it `has`, if any. Terms are alternatives: the one that
+ * comes closest speaks for them.
+ */
+function unmetBy(node: Node, affinity: NodeAffinity | undefined, selector: Labels = {}): Values[] {
+  const { name, labels = {} } = node.metadata;
+  const unmet = (requirements: readonly Requirement[], found: Labels) =>
+    requirements
+      .filter((one) => !isMet(one, found[one.key]))
+      .map(({ key, operator, values = [] }) => {
+        const has = found[key];
+        return { key, operator, values: values.join(','), ...(has !== undefined && { has }) };
+      });
+  const terms = meetsRequired(affinity, node) ? [] : (termsOf(affinity) ?? []);
+  const [closest = []] = terms
+    .map(({ matchExpressions = [], matchFields = [] }) => [
+      ...unmet(matchExpressions, labels),
+      ...unmet(matchFields, { 'metadata.name': name }),
+    ])
+    .filter((term) => term.length > 0)
+    .sort((a, b) => a.length - b.length);
+  return [...unmet(requirementsOf({ matchLabels: selector }), labels), ...closest];
 }

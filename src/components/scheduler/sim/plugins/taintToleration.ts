@@ -19,18 +19,24 @@ export const taintToleration: PluginFactory = (release) => ({
   filter: (pod, { node }) => {
     const taint = node === null ? undefined : untolerated(pod, node);
     if (taint === undefined) return null;
-    const { key, value = '', effect } = taint;
+    const { key, value = '' } = taint;
     const reason = isSince(release, 34, 2)
       ? 'node(s) had untolerated taint(s)'
       : isSince(release, 24)
         ? `node(s) had untolerated taint {${key}: ${value}}`
         : `node(s) had taint {${key}: ${value}}, that the pod didn't tolerate`;
-    return unresolvable(reason, { taint: `${key}${value === '' ? '' : `=${value}`}:${effect}` });
+    // The message names the first; whoever tolerates that meets the others.
+    const all = taintsOf(node).filter((one) => !isSoft(one) && !tolerates(pod, one));
+    return unresolvable(reason, ...all.map((one) => ({ taint: printed(one) })));
   },
   score: (pod, { node }) =>
     taintsOf(node).filter((taint) => isSoft(taint) && !tolerates(pod, taint)).length,
   normalize: normalizedReverse,
 });
+
+function printed({ key, value = '', effect }: Taint): string {
+  return `${key}${value === '' ? '' : `=${value}`}:${effect}`;
+}
 
 function taintsOf(node: Node | null): readonly Taint[] {
   return node?.spec?.taints ?? [];

@@ -1,0 +1,133 @@
+import type { Values } from '../explanation';
+import type { PluginRefusal } from './types';
+
+/** What a filter has compared, in a few plain words: board, figures, cards and the command line say the same. */
+
+type Lang = keyof typeof refusalTexts;
+
+/** `cpu: wants 1500m, 800m free`. Where there are no words for its operands, the plugin's own reasons. */
+export function sayRefusal({ plugin, reasons, operands }: PluginRefusal, lang: Lang): string {
+  if (plugin === 'NodeUnschedulable') return refusalTexts[lang].cordoned;
+  const said = operands.flatMap((one) => sayOperands(plugin, one, lang) ?? []);
+  return (said.length === 0 ? reasons : said).join('; ');
+}
+
+/** A node's refusals as a person counts them: a cordon is also written as a taint, which is no second reason. */
+export function distinctRefusals(refusals: readonly PluginRefusal[]): readonly PluginRefusal[] {
+  if (!refusals.some(({ plugin }) => plugin === 'NodeUnschedulable')) return refusals;
+  return refusals.flatMap((refusal) => {
+    if (refusal.plugin !== 'TaintToleration') return refusal;
+    const operands = refusal.operands.filter(({ taint }) => taint !== CORDON);
+    return operands.length === 0 ? [] : { ...refusal, operands };
+  });
+}
+
+const CORDON = 'node.kubernetes.io/unschedulable:NoSchedule';
+const HOST = 'kubernetes.io/hostname=';
+
+const BINARY = ['Ti', 'Gi', 'Mi', 'Ki'].map((unit, i) => [unit, 1024 ** (4 - i)] as const);
+const DECIMAL = ['T', 'G', 'M', 'k'].map((unit, i) => [unit, 1000 ** (4 - i)] as const);
+
+/** As people write quantities, and exact: `500m`, `2Gi`, `300M`. `cpu` comes in thousandths. */
+export function printAmount(resource: string, amount: number): string {
+  if (resource === 'cpu') return amount % 1000 === 0 ? String(amount / 1000) : `${amount}m`;
+  if (amount === 0 || !/memory|storage|^hugepages-/.test(resource)) return String(amount);
+  return [...BINARY, ...DECIMAL]
+    .filter(([, size]) => amount % size === 0)
+    .map(([unit, size]) => `${amount / size}${unit}`)
+    .reduce((best, one) => (one.length < best.length ? one : best), String(amount));
+}
+
+/** `zone=a` of `topology.kubernetes.io/zone=a`: everybody knows whose keys those are. */
+export function shortKey(key: string): string {
+  return key.replace(/^([\w-]+\.)*kubernetes\.io\//, '');
+}
+
+function sayOperands(plugin: string, v: Values, lang: Lang): string | null {
+  const words = refusalTexts[lang];
+  const short = (name: string) => shortKey(String(v[name]));
+  switch (plugin) {
+    case 'SchedulingGates':
+      return words.gated(v);
+    case 'NodeName':
+      return words.named(v);
+    case 'TaintToleration':
+      return words.tainted(short('taint'));
+    case 'NodeAffinity':
+      return sayRequirement(v, lang);
+    case 'NodePorts':
+      return words.portTaken(v);
+    case 'NodeResourcesFit':
+      return sayShortage(v, lang);
+    case 'PodTopologySpread':
+      return 'missing' in v ? words.noLabel(short('missing')) : words.skewed(v);
+    case 'InterPodAffinity': {
+      if ('missing' in v) return words.noLabel(short('missing'));
+      const isHere = String(v.domain).startsWith(HOST);
+      if ('pod' in v) return isHere ? words.runs(v) : words.runsIn(v, short('domain'));
+      return isHere ? words.alone : words.aloneIn(short('domain'));
+    }
+    default:
+      return null;
+  }
+}
+
+function sayShortage(v: Values, lang: Lang): string {
+  const resource = String(v.resource);
+  if (resource === 'pods') return refusalTexts[lang].full(v);
+  const free = Math.max(0, Number(v.allocatable) - Number(v.used));
+  return refusalTexts[lang].short({
+    resource,
+    request: printAmount(resource, Number(v.request)),
+    free: printAmount(resource, free),
+  });
+}
+
+function sayRequirement({ key, operator, values, has }: Values, lang: Lang): string {
+  const words = refusalTexts[lang];
+  const name = shortKey(String(key));
+  const found = has === undefined ? words.noLabel(name) : has === '' ? name : `${name}=${has}`;
+  if (operator === 'NotIn' || operator === 'DoesNotExist') return words.unwanted(found);
+  if (operator === 'Exists' || (values === '' && has === undefined)) return found;
+  const sign = operator === 'Gt' ? '> ' : operator === 'Lt' ? '< ' : '';
+  return words.wants(found, sign + (String(values).replaceAll(',', words.or) || "''"));
+}
+
+export const refusalTexts = {
+  en: {
+    cordoned: 'cordoned',
+    gated: (v: Values) => `held by gate ${v.gates}`,
+    named: (v: Values) => `wants node ${v.wanted}`,
+    tainted: (taint: string) => `taint ${taint}`,
+    noLabel: (key: string) => `no label ${key}`,
+    wants: (found: string, wanted: string) => `${found}, wants ${wanted}`,
+    unwanted: (found: string) => `${found}, which it avoids`,
+    or: ' or ',
+    portTaken: (v: Values) => `port ${v.port} taken by ${v.pod}`,
+    full: (v: Values) => `full: ${v.used} of ${v.allocatable} pods`,
+    short: (v: Values) => `${v.resource}: wants ${v.request}, ${v.free} free`,
+    skewed: (v: Values) => `${v.domain} would have ${v.count} to ${v.least}, maxSkew ${v.maxSkew}`,
+    runs: (v: Values) => `runs ${v.pod}`,
+    runsIn: (v: Values, domain: string) => `${v.pod} runs in ${domain}`,
+    alone: 'runs no pod that it must be near',
+    aloneIn: (domain: string) => `no pod that it must be near in ${domain}`,
+  },
+  ko: {
+    cordoned: 'cordon 상태',
+    gated: (v: Values) => `게이트 ${v.gates}에 막힘`,
+    named: (v: Values) => `노드 ${v.wanted} 필요`,
+    tainted: (taint: string) => `테인트 ${taint}`,
+    noLabel: (key: string) => `${key} 레이블 없음`,
+    wants: (found: string, wanted: string) => `${found}, ${wanted} 필요`,
+    unwanted: (found: string) => `${found}, 파드가 피하는 값`,
+    or: ' 또는 ',
+    portTaken: (v: Values) => `포트 ${v.port}: ${v.pod}에서 사용 중`,
+    full: (v: Values) => `가득 참: 파드 ${v.allocatable}개 중 ${v.used}개`,
+    short: (v: Values) => `${v.resource}: ${v.request} 필요, ${v.free} 남음`,
+    skewed: (v: Values) => `${v.domain}에 두면 ${v.count} 대 ${v.least}, maxSkew ${v.maxSkew}`,
+    runs: (v: Values) => `${v.pod} 실행 중`,
+    runsIn: (v: Values, domain: string) => `${domain}에 ${v.pod} 있음`,
+    alone: '가까이 있어야 할 파드가 없음',
+    aloneIn: (domain: string) => `가까이 있어야 할 파드가 ${domain}에 없음`,
+  },
+};
