@@ -5,7 +5,7 @@ import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { viewKubelet } from './observe';
-import { NEW_MACHINE } from './sim/containerd';
+import { newMachine } from './sim/containerd';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
 import type { KubeletSpec, KubeletState } from './types';
@@ -19,7 +19,7 @@ export const kubelet: SimPart = {
     (kube?.kubelets ?? []).map((spec, i) => ({
       id: `kubelet/${spec.name}`,
       state: stateOf(spec, kube as KubeSpec, seed, i), // there are nodes only then
-      starts: true,
+      starts: !spec.joinsLater,
     })),
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world, at }) {
@@ -41,7 +41,7 @@ function stateOf(spec: KubeletSpec, kube: KubeSpec, seed: number, position: numb
     ...addressesOf(position),
     connection: connect(user, apiServersOf(kube), position),
     recorder: recorder({ component: 'kubelet', host: spec.name }),
-    machine: NEW_MACHINE,
+    machine: newMachine(spec),
     startedAt: 0,
     node: NEW_NODE,
     workers: SortedMap.of(),

@@ -64,6 +64,10 @@ const node = v.strictObject({
     ),
     [],
   ),
+  /** On its disk from the start. */
+  images: v.optional(v.array(v.string('write an image such as nginx:1.27')), []),
+  /** It is off until `restart` switches it on. */
+  later: v.optional(v.boolean('write true or false'), false),
 });
 
 /** Machines: how many (`node-a`, `node-b`, …), or what each is like. */
@@ -98,9 +102,11 @@ export function kubeletsOf(
   const images = Object.fromEntries(
     Object.entries(known).map(([name, spec]) => [tableName(name), spec]),
   );
-  return raw.map(({ name, cpu, memory, pods, labels, taints }) => ({
+  return raw.map(({ name, cpu, memory, pods, labels, taints, images: pulled, later }) => ({
     name,
     images,
+    pulled,
+    joinsLater: later,
     capacity: { cpu, 'ephemeral-storage': DISK, memory, pods },
     labels,
     taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here

@@ -17,6 +17,10 @@ export interface KubeletSpec {
   readonly taints: readonly Taint[];
   /** What is known of images, by their references; of all others, `sim/software.ts` judges by their names. */
   readonly images: Readonly<Record<string, ImageSpec>>;
+  /** References of the images that lie on its disk from the start. */
+  readonly pulled: readonly string[];
+  /** Nobody knows of it until it is switched on. */
+  readonly joinsLater: boolean;
 }
 
 /** An image, and what its own program does. Times in microseconds. */

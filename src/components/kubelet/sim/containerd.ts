@@ -2,21 +2,34 @@ import { draw } from '../../../kernel/draw';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
 import type { Pod } from '../../../kube/types';
-import type { ContainerEnd, Machine, Program, RuntimeContainer, RuntimePod } from '../types';
+import type {
+  ContainerEnd,
+  KubeletSpec,
+  Machine,
+  Program,
+  RuntimeContainer,
+  RuntimePod,
+} from '../types';
+import { fullReference, knownImage, USUAL_BYTES } from './registry';
 
 /**
  * containerd and the network of one machine. Containers go on by themselves: each knows when it will end, so whether
  * it runs depends on nothing but the time, and the kubelet may be away meanwhile.
  */
 
-export const NEW_MACHINE: Machine = {
-  boots: 1,
-  offSince: null,
-  images: SortedMap.of(),
-  pods: SortedMap.of(),
-  lastAddress: 1,
-  made: 0,
-};
+export function newMachine({ images, pulled, joinsLater }: KubeletSpec): Machine {
+  const references = [...new Set(pulled.map(fullReference))];
+  return {
+    boots: joinsLater ? 0 : 1,
+    offSince: joinsLater ? 0 : null,
+    images: SortedMap.of(
+      references.map((one) => [one, knownImage(images, one)?.bytes ?? USUAL_BYTES] as const),
+    ),
+    pods: SortedMap.of(),
+    lastAddress: 1,
+    made: 0,
+  };
+}
 
 export function isRunning({ end }: RuntimeContainer, now: Micros): boolean {
   return end === null || end.at > now;
