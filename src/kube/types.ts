@@ -429,3 +429,30 @@ export interface Lease extends KubeObject {
     readonly leaseTransitions?: number;
   };
 }
+
+export interface PodDisruptionBudget extends KubeObject {
+  readonly kind: 'PodDisruptionBudget';
+  readonly spec: {
+    readonly selector?: LabelSelector;
+    /** Numbers or percentages such as `50%`; one of the two. */
+    readonly minAvailable?: number | string;
+    readonly maxUnavailable?: number | string;
+    readonly unhealthyPodEvictionPolicy?: 'AlwaysAllow' | 'IfHealthyBudget';
+  };
+  readonly status?: {
+    readonly observedGeneration?: number;
+    /** Whose eviction was granted, and when, until the controller has seen them go. */
+    readonly disruptedPods?: Readonly<Record<string, string>>;
+    readonly disruptionsAllowed: number;
+    readonly currentHealthy: number;
+    readonly desiredHealthy: number;
+    readonly expectedPods: number;
+    readonly conditions?: readonly Condition[];
+  };
+}
+export interface PriorityClass extends KubeObject {
+  readonly kind: 'PriorityClass';
+  readonly value: number;
+  readonly globalDefault?: boolean;
+  readonly preemptionPolicy?: string;
+}

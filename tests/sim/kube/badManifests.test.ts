@@ -22,6 +22,19 @@ Event: {involvedObject: {kind: Pod, name: x, namespace: default}, reason: R, mes
     source: {host: a}, series: {count: 2}, firstTimestamp: ${TIME}}
 Namespace: {spec: {finalizers: [kubernetes]}, status: {phase: Active}}
 Lease: {spec: {holderIdentity: a, leaseDurationSeconds: 1}}
+PriorityClass: {value: 1, globalDefault: true, preemptionPolicy: Never}
+PodDisruptionBudget:
+  spec: {minAvailable: 50%, selector: {matchLabels: {a: b}}}
+  status: {disruptionsAllowed: 1, disruptedPods: {a: ${TIME}}}
+StorageClass: {provisioner: a, allowedTopologies: [{matchLabelExpressions: [{key: a, values: [b]}]}]}
+CSINode: {spec: {drivers: [{name: a, nodeID: a, allocatable: {count: 1}}]}}
+PersistentVolume:
+  spec: {capacity: {storage: 1}, accessModes: [ReadWriteOnce], local: {path: /a}, claimRef: {name: a, uid: u},
+    nodeAffinity: {required: {nodeSelectorTerms: [{}]}}}
+  status: {phase: Bound}
+PersistentVolumeClaim:
+  spec: {resources: {requests: {storage: 1}}, accessModes: [ReadWriteOnce], storageClassName: a, volumeName: a}
+  status: {phase: Bound}
 Node:
   spec: {taints: [{key: a, value: b, effect: NoSchedule}]}
   status: {allocatable: {cpu: 1}, ${CONDITIONS}, images: [{names: [a], sizeBytes: 1}],

@@ -1,3 +1,4 @@
+import { isSameJson } from '../../../kernel/json';
 import type { StatusCause } from '../../../kube/types';
 
 /** What is wrong with a field, in the API server's own words (apimachinery util/validation/field/errors.go). */
@@ -47,6 +48,11 @@ export function atLeastZero(field: string, value: number | undefined): Causes {
   return value !== undefined && value < 0
     ? [invalidValue(field, value, 'must be greater than or equal to 0')]
     : FINE;
+}
+
+/** ValidateImmutableField. */
+export function unchanged(field: string, value: unknown, before: unknown): Causes {
+  return isSameJson(value, before) ? FINE : [invalidValue(field, value, 'field is immutable')];
 }
 
 function cause(reason: string, field: string, message: string): StatusCause {

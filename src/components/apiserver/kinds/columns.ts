@@ -10,8 +10,8 @@ export interface Column {
   /** Only `-o wide` shows it. */
   readonly isWide?: true;
   /** Absent = text. */
-  readonly type?: 'integer';
-  readonly cell: (object: KubeObject, since: Since) => string | number;
+  readonly type?: 'integer' | 'boolean';
+  readonly cell: (object: KubeObject, since: Since) => string | number | boolean;
 }
 
 /** An age such as `5m3s`; without a time `<unknown>`. */
@@ -20,7 +20,7 @@ export type Since = (time: string | null | undefined) => string;
 /** A column of one kind, whose objects alone it gets. */
 export function column<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: Since) => string | number,
+  cell: (object: O, since: Since) => string | number | boolean,
 ): Column {
   return { name, cell: cell as Column['cell'] };
 }

@@ -109,12 +109,12 @@ const NOT_PERCENT =
   "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')";
 
 /** A number, or a percentage of all. */
-function shareCauses(field: string, share: number | string): Causes {
+export function shareCauses(field: string, share: number | string): Causes {
   if (typeof share === 'number') return atLeastZero(field, share);
   return /^\d+%$/.test(share) ? FINE : [invalidValue(field, share, NOT_PERCENT)];
 }
 
-function notMoreThanAll(field: string, share: number | string): Causes {
+export function notMoreThanAll(field: string, share: number | string): Causes {
   const isTooMuch = typeof share === 'string' && Number.parseInt(share, 10) > 100;
   return isTooMuch ? [invalidValue(field, share, 'must not be greater than 100%')] : FINE;
 }

@@ -1,3 +1,4 @@
+import { budgetKind } from './budgetKind';
 import { configMapKind } from './configMapKind';
 import { deploymentKind } from './deploymentKind';
 import { eventKind } from './eventKind';
@@ -6,8 +7,10 @@ import { leaseKind } from './leaseKind';
 import { namespaceKind } from './namespaceKind';
 import { nodeKind } from './nodeKind';
 import { podKind } from './podKind';
+import { priorityClassKind } from './priorityClassKind';
 import { replicaSetKind } from './replicaSetKind';
 import { serviceKind } from './serviceKind';
+import { claimKind, csiNodeKind, storageClassKind, volumeKind } from './storageKinds';
 
 /** Everything that this API server serves, in the order in which discovery names it. */
 export const KINDS: readonly Kind[] = [
@@ -15,10 +18,16 @@ export const KINDS: readonly Kind[] = [
   eventKind,
   namespaceKind,
   nodeKind,
+  claimKind,
+  volumeKind,
   podKind,
   serviceKind,
   deploymentKind,
   replicaSetKind,
+  budgetKind,
+  csiNodeKind,
+  storageClassKind,
+  priorityClassKind,
   leaseKind,
 ];
 

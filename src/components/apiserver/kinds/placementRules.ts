@@ -26,8 +26,6 @@ export function affinityCauses(
 ): Causes {
   const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
   const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
-  const needed = nodeAffinity?.[REQUIRED];
-  const terms = `${field}.nodeAffinity.${REQUIRED}.nodeSelectorTerms`;
   const among = (given: PodAffinity | undefined, name: string): Causes => {
     const { [REQUIRED]: musts = [], [PREFERRED]: wishes = [] } = given ?? {};
     const at = `${field}.${name}`;
@@ -40,10 +38,7 @@ export function affinityCauses(
     ];
   };
   return [
-    ...(needed !== undefined && needed.nodeSelectorTerms.length === 0
-      ? [required(terms, 'must have at least one node selector term')]
-      : FINE),
-    ...(needed?.nodeSelectorTerms ?? []).flatMap((term, i) => termCauses(term, `${terms}[${i}]`)),
+    ...nodeSelectorCauses(nodeAffinity?.[REQUIRED], `${field}.nodeAffinity.${REQUIRED}`),
     ...(nodeAffinity?.[PREFERRED] ?? []).flatMap(({ weight, preference }, i) => {
       const at = `${field}.nodeAffinity.${PREFERRED}[${i}]`;
       return [
@@ -54,6 +49,15 @@ export function affinityCauses(
     ...among(podAffinity, 'podAffinity'),
     ...among(podAntiAffinity, 'podAntiAffinity'),
   ];
+}
+
+export function nodeSelectorCauses(
+  selector: { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] } | undefined,
+  field: string,
+): Causes {
+  const [terms, at] = [selector?.nodeSelectorTerms, `${field}.nodeSelectorTerms`];
+  if (terms?.length === 0) return [required(at, 'must have at least one node selector term')];
+  return (terms ?? []).flatMap((term, i) => termCauses(term, `${at}[${i}]`));
 }
 
 function weightCauses(weight: number, field: string): Causes {

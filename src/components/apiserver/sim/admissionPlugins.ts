@@ -1,10 +1,18 @@
 import { drawInteger } from '../../../kernel/draw';
+import {
+  defaultClassIn,
+  namedClassOf,
+  type PersistentVolumeClaim,
+  type StorageClass,
+  sizeAskedBy,
+} from '../../../kube/storage';
 import type {
   Container,
   KubeObject,
   Node,
   Pod,
   PodSpec,
+  PriorityClass,
   Status,
   Toleration,
 } from '../../../kube/types';
@@ -21,7 +29,9 @@ import { forbidden, invalid, notFound, refuse } from './status';
 interface Plugin {
   readonly name: string;
   /** The object as it goes on, or why it does not. */
-  readonly admits: (turn: ServerTurn, object: KubeObject, flight: InFlight) => KubeObject | Status;
+  readonly admits?: (turn: ServerTurn, object: KubeObject, flight: InFlight) => KubeObject | Status;
+  /** Asked after validation, of changes too: why not; '' = it may be stored. */
+  readonly forbids?: (turn: ServerTurn, object: KubeObject, before: KubeObject | null) => string;
 }
 
 const NAMESPACES = { apiVersion: 'v1', kind: 'Namespace', resource: 'namespaces' };
@@ -125,29 +135,77 @@ const taintNodesByCondition: Plugin = {
   },
 };
 
-/** Those that exist without being made (pkg/apis/scheduling/helpers.go). */
-const PRIORITIES: Readonly<Record<string, number>> = {
-  'system-node-critical': 2_000_001_000,
-  'system-cluster-critical': 2_000_000_000,
-};
+const prioritiesIn = (turn: ServerTurn) =>
+  objectsUnder(turn, `${REGISTRY}priorityclasses/`) as PriorityClass[];
+
+/** A race may leave two: then the lower counts. */
+function defaultPriority(turn: ServerTurn): PriorityClass | undefined {
+  const marked = prioritiesIn(turn).filter(({ globalDefault }) => globalDefault);
+  return marked.sort((a, b) => a.value - b.value)[0];
+}
 
 /** A pod's class becomes a number (plugin/pkg/admission/priority). */
 const priority: Plugin = {
   name: 'Priority',
-  admits: (_turn, object, { kind }) => {
+  admits: (turn, object, { kind }) => {
     if (object.kind !== 'Pod') return object;
     const { spec, metadata } = object as Pod;
-    const { priorityClassName = '', priority: given } = spec;
+    const { priorityClassName: name = '', priority: given, preemptionPolicy: asked } = spec;
     const refused = (why: string) => forbidden(kind as Kind, metadata.name, why);
-    const value = priorityClassName === '' ? 0 : PRIORITIES[priorityClassName];
-    if (value === undefined)
-      return refused(`no PriorityClass with name ${priorityClassName} was found`);
-    if (given !== undefined && given !== value)
-      return refused(
-        `the integer value of priority (${given}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`,
+    const found =
+      name === ''
+        ? defaultPriority(turn)
+        : prioritiesIn(turn).find((one) => one.metadata.name === name);
+    if (name !== '' && found === undefined)
+      return refused(`no PriorityClass with name ${name} was found`);
+    const { value = 0, preemptionPolicy = 'PreemptLowerPriority' } = found ?? {};
+    const byHand = (what: string, computed: number | string) =>
+      refused(
+        `the ${what} must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`,
       );
-    const { preemptionPolicy = 'PreemptLowerPriority' } = spec;
-    return withField(object, 'spec', { ...spec, priority: value, preemptionPolicy });
+    if (given !== undefined && given !== value)
+      return byHand(`integer value of priority (${given})`, value);
+    if (asked !== undefined && asked !== preemptionPolicy)
+      return byHand(`string value of PreemptionPolicy (${asked})`, preemptionPolicy);
+    const named = found && { priorityClassName: found.metadata.name };
+    return withField(object, 'spec', { ...spec, ...named, priority: value, preemptionPolicy });
+  },
+  forbids: (turn, object, before) => {
+    if (object.kind !== 'PriorityClass' || !(object as PriorityClass).globalDefault) return '';
+    const name = defaultPriority(turn)?.metadata.name;
+    return name === undefined || name === before?.metadata.name
+      ? ''
+      : `PriorityClass ${name} is already marked as default. Only one default can exist`;
+  },
+};
+
+const classesIn = (turn: ServerTurn) =>
+  objectsUnder(turn, `${REGISTRY}storageclasses/`) as StorageClass[];
+
+/** A claim that says nothing of a class gets the default one (plugin/pkg/admission/storage/storageclass/setdefault). */
+const defaultStorageClass: Plugin = {
+  name: 'DefaultStorageClass',
+  admits: (turn, object) => {
+    const claim = object as PersistentVolumeClaim;
+    if (object.kind !== 'PersistentVolumeClaim' || namedClassOf(claim) !== undefined) return object;
+    const storageClassName = defaultClassIn(classesIn(turn));
+    return storageClassName === undefined
+      ? object
+      : withField(object, 'spec', { ...claim.spec, storageClassName });
+  },
+};
+
+/** Only a class can allow a claim to grow (plugin/pkg/admission/storage/persistentvolume/resize). */
+const claimResize: Plugin = {
+  name: 'PersistentVolumeClaimResize',
+  forbids: (turn, object, before) => {
+    if (object.kind !== 'PersistentVolumeClaim' || before === null) return '';
+    const [claim, old] = [object as PersistentVolumeClaim, before as PersistentVolumeClaim];
+    if (sizeAskedBy(claim) <= sizeAskedBy(old)) return '';
+    const own = classesIn(turn).find(({ metadata }) => metadata.name === namedClassOf(old));
+    return own?.allowVolumeExpansion
+      ? ''
+      : 'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
   },
 };
 
@@ -199,6 +257,8 @@ const PLUGINS: readonly Plugin[] = [
   taintNodesByCondition,
   priority,
   defaultTolerationSeconds,
+  defaultStorageClass,
+  claimResize,
   runtimeClass,
 ];
 
@@ -210,19 +270,23 @@ export function admitted(
 ): KubeObject | Status {
   let next = object;
   for (const { admits } of PLUGINS) {
-    const result = admits(turn, next, flight);
+    const result = admits?.(turn, next, flight) ?? next;
     if (result.kind === 'Status') return result as Status;
     next = result as KubeObject; // the only other thing that it can be
   }
   return next;
 }
 
-/** Validating admission refuses nothing yet; what may be given only once is given now. */
+/** Validating admission; then what may be given only once is given. */
 export function admit(turn: ServerTurn, flight: InFlight): Verdict {
   const { object } = flight;
   const kind = flight.kind as Kind; // routing has found it
-  if (object === null || kind.allocated === null || flight.info.verb === 'delete')
-    return { event: 'PASSED' };
+  if (object === null || flight.info.verb === 'delete') return { event: 'PASSED' };
+  for (const { forbids } of PLUGINS) {
+    const why = forbids?.(turn, object, flight.existing);
+    if (why) return refuse(forbidden(kind, object.metadata.name, why));
+  }
+  if (kind.allocated === null) return { event: 'PASSED' };
   const others = objectsUnder(turn, kind.prefix);
   const given = kind.allocated(object, others, (below) => drawBelow(turn, below));
   return 'metadata' in given

@@ -12,6 +12,7 @@ import type {
 } from '../../../kube/types';
 import { type Kind, withField } from '../kinds/kind';
 import { isEmptied } from '../kinds/namespaceKind';
+import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
 import type { InFlight, Reply, Verdict } from '../types';
 import type { ServerTurn } from './etcd';
 import { conflict, forbidden } from './status';
@@ -49,6 +50,8 @@ export function ending(
   const { name } = before.metadata;
   if (kind.kind === 'Namespace' && IMMORTAL.has(name))
     return forbidden(kind, name, 'this namespace may not be deleted');
+  if (kind.kind === 'PriorityClass' && SYSTEM_CLASSES.some((one) => one.name === name))
+    return forbidden(kind, name, 'this is a system priority class and cannot be deleted');
   const options = optionsOf(flight);
   const refused = unmet(kind, before, options);
   if (refused !== null) return refused;

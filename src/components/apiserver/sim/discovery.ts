@@ -67,8 +67,7 @@ function groups(accept: string): Reply {
   return { code: 200, body: { kind: 'APIGroupList', apiVersion: 'v1', groups: named } };
 }
 
-/** Evictions come in a form of the group policy: clients look whether it is there before they send any. */
-const VERSIONS = [...new Set([...KINDS.map(({ apiVersion }) => apiVersion), 'policy/v1'])];
+const VERSIONS = [...new Set(KINDS.map(({ apiVersion }) => apiVersion))];
 
 function groupsOf(isNamed: boolean) {
   const names = [...new Set(VERSIONS.map(groupOf))];

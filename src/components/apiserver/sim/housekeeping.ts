@@ -3,6 +3,7 @@ import { pathOf } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import type { KvResponse } from '../../etcd/kv/types';
 import { kindAt } from '../kinds';
+import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
 import type { Compactor } from '../types';
 import { askEtcd, rangeOf, type ServerTurn } from './etcd';
 import { registryKey } from './reading';
@@ -100,6 +101,15 @@ const FOUNDED = [
       },
     },
   },
+  ...SYSTEM_CLASSES.map(({ name, ...rest }) => ({
+    resource: 'priorityclasses',
+    object: {
+      apiVersion: 'scheduling.k8s.io/v1',
+      kind: 'PriorityClass',
+      metadata: { name },
+      ...rest,
+    },
+  })),
 ];
 
 /** Whether everything that every cluster has is there, or was tried for. */
