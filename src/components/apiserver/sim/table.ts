@@ -23,14 +23,14 @@ export interface Table {
   readonly metadata: KubeList['metadata'];
   readonly columnDefinitions: readonly {
     readonly name: string;
-    readonly type: 'string' | 'integer';
+    readonly type: 'string' | 'integer' | 'boolean';
     readonly format: '' | 'name';
     readonly description: '';
     /** 0 = always, 1 = only where there is room. */
     readonly priority: 0 | 1;
   }[];
   readonly rows: readonly {
-    readonly cells: readonly (string | number)[];
+    readonly cells: readonly (string | number | boolean)[];
     readonly object?: object;
   }[];
 }
