@@ -35,6 +35,7 @@ import { fireOf, processVerbs } from './process';
 import { schedulerNames } from './scheduler/names';
 import { schedulerSeen } from './scheduler/observe';
 import type { SchedulerView } from './scheduler/types';
+import { schedulerVerbs } from './scheduler/verbs';
 import type { ClusterSpec } from './spec';
 import type { Action as ActionOf, AnyVerb, Deed, Offer, Scene, Text, VerbRecord } from './verb';
 
@@ -240,6 +241,7 @@ export const VERBS = [
   ...clientVerbs,
   ...laboratoryVerbs,
   ...kubectlVerbs,
+  ...schedulerVerbs,
 ] as const;
 
 /** A verb with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */

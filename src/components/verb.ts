@@ -3,6 +3,7 @@ import type { Body, EntityId } from '../kernel/types';
 import type { LampView, MemberView } from './etcd/types';
 import type { LabSpec } from './laboratory/types';
 import type { NetworkView } from './network/types';
+import type { KubeSpec } from './spec';
 import { limit, name } from './values';
 
 /**
@@ -28,7 +29,7 @@ export interface VerbRecord<N extends string, F extends v.ObjectEntries> {
   /** Whether `leader` and `follower` may stand for whoever it is. */
   readonly takesRoles: boolean;
   /** Why the arguments make no sense together, or not in this run. */
-  refuses(action: Action<N, F>, lab: LabSpec | null): Refusal | null;
+  refuses(action: Action<N, F>, lab: LabSpec | null, kube: KubeSpec | null): Refusal | null;
   /** Who is told what. */
   direct(action: Action<N, F>, around: Around): readonly Addressed[];
   /** As the timeline names it, short and in the engine's own words. */

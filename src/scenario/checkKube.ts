@@ -1,4 +1,6 @@
-import { kubernetes, kubeSettings } from '../components/schema';
+import { namedEntities } from '../components/list';
+import { faultsOfScheduler } from '../components/scheduler/schema';
+import { clusterOf, kubernetes, kubeSettings } from '../components/schema';
 import { type Finding, finding, type Path } from './findings';
 import type { RawDocument } from './schema';
 
@@ -52,12 +54,13 @@ const FIELDS = Object.keys(kubernetes);
 const SETTINGS = Object.keys(kubeSettings);
 
 /** `written` = the document before its defaults. */
-export function checkKube(written: object, { cluster }: RawDocument): Finding[] {
+export function checkKube(written: object, document: RawDocument): Finding[] {
+  const { cluster } = document;
   if (cluster.nodes === null || cluster.lab !== null)
     return misplaced(written, cluster.lab !== null);
   const { members, learners } = cluster.etcd;
   const taken = new Set([...(Array.isArray(members) ? members : []), ...learners]);
-  return cluster.nodes.flatMap(({ name }, i) =>
+  const ofNodes = cluster.nodes.flatMap(({ name }, i) =>
     taken.has(name)
       ? [
           finding(
@@ -68,6 +71,13 @@ export function checkKube(written: object, { cluster }: RawDocument): Finding[] 
         ]
       : [],
   );
+  const names = namedEntities(clusterOf(cluster, document), []).map((id) =>
+    id.slice(id.indexOf('/') + 1),
+  );
+  const ofScheduler = faultsOfScheduler(cluster.scheduler, names).map(({ path, message, remedy }) =>
+    finding(['cluster', 'scheduler', ...path], message, remedy),
+  );
+  return [...ofNodes, ...ofScheduler];
 }
 
 function misplaced(written: object, hasLab: boolean): Finding[] {

@@ -97,7 +97,7 @@ interface Known {
   readonly members: readonly string[];
   readonly clients: readonly string[];
   readonly lab: LabSpec | null;
-  readonly hasKubernetes: boolean;
+  readonly kube: Scenario['cluster']['kube'];
 }
 
 /** Who is there once something has been `done`: members can be added. */
@@ -109,7 +109,7 @@ export function knownIn(cluster: ClusterSpec, done: readonly Action[]): Known {
     members: [...etcd.members, ...etcd.learners, ...addedMembers(done)],
     clients: [...clients.map(({ name }) => name), HAND],
     lab,
-    hasKubernetes: cluster.kube !== null,
+    kube: cluster.kube,
   };
 }
 
@@ -121,7 +121,7 @@ export function checkAction(action: Action, known: Known, path: Path): Finding[]
   // Only members lead and follow.
   const roles = verb.takesRoles && known.lab === null ? ['leader', 'follower'] : [];
   const members = [...known.members, ...roles];
-  const refusal = verb.refuses(action, known.lab);
+  const refusal = verb.refuses(action, known.lab, known.kube);
   return [
     ...(refusal === null
       ? []
@@ -197,11 +197,11 @@ const RUNS_WITH: Readonly<Record<Subject, 'every run' | 'cluster' | 'laboratory'
 /** What a verb needs that this run does not have, and what to do about it; null = nothing. */
 function missingFor(
   on: Subject,
-  { lab, hasKubernetes }: Pick<Known, 'lab' | 'hasKubernetes'>,
+  { lab, kube }: Pick<Known, 'lab' | 'kube'>,
 ): readonly [string, string] | null {
   const wanted = RUNS_WITH[on];
   if (wanted === 'kubernetes')
-    return hasKubernetes
+    return kube !== null
       ? null
       : ['this run has no Kubernetes', 'add cluster.nodes, or leave the action out'];
   if (wanted === 'every run' || (wanted === 'laboratory') === (lab !== null)) return null;

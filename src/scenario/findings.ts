@@ -45,10 +45,10 @@ function fieldOf(value: unknown, key: string | number): unknown {
     : undefined;
 }
 
-/** Of several verbs only the one that is written. */
+/** Of several verbs, or plugins, only the one that is written. */
 function fitting(shapes: readonly Shape[], value: unknown): Shape[] {
-  const verb = fieldOf(value, 'do');
-  const own = shapes.filter((shape) => shape.entries?.do?.literal === verb);
+  const key = shapes.some(({ entries }) => entries?.name?.literal !== undefined) ? 'name' : 'do';
+  const own = shapes.filter((shape) => shape.entries?.[key]?.literal === fieldOf(value, key));
   return own.length > 0 ? own : [...shapes];
 }
 

@@ -127,7 +127,7 @@ describe('a component that names its machines', () => {
       members: ['e1'],
       clients: [],
       lab: null,
-      hasKubernetes: false,
+      kube: null,
     };
     expect(checkAction({ do: 'isolate', target: 'api' }, known, [])).toEqual([]);
     expect(checkAction({ do: 'isolate', target: 'apo' }, known, [])).toMatchObject([

@@ -30,7 +30,7 @@ it('can be named in a document', () => {
     members: ['e1'],
     clients: [],
     lab: null,
-    hasKubernetes: false,
+    kube: null,
   };
   expect(checkAction(crash('s1'), known, [])).toEqual([]);
   expect(checkAction(crash('s2'), known, [])).toMatchObject([

@@ -7,11 +7,11 @@ import type { Actor, Answers, ClusterWorld, Moment, Past } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { type Explanation, explanation, type Reason as ReasonOf } from '../explanation';
 import { lastNoted, lastTransition } from '../noted';
+import { DEFAULT_SCHEDULER } from './configuration';
 import { distinctRefusals, sayRefusal } from './refusalWords';
 import { reviewOf } from './review';
 import { schedulingChart } from './sim/cycleCharts';
-import { profileOf } from './sim/plugins';
-import { DEFAULT_SCHEDULER } from './sim/schedulerTurn';
+import { isResponsible, profileFor } from './sim/plugins';
 import type { Attempt, NodeScore, PluginRefusal, Review, SchedulerState } from './types';
 
 /** Why a pod is where it is, or why it is nowhere yet. */
@@ -143,7 +143,10 @@ function reviewAt(history: Past, event: number): Review | null {
   if (state?.cycle == null) return null;
   const { queued, snapshot } = state.cycle;
   const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
-  return { ...reviewOf(profileOf(state.release), queued.pod, snapshot), node: String(drawn ?? '') };
+  return {
+    ...reviewOf(profileFor(state, queued.pod), queued.pod, snapshot),
+    node: String(drawn ?? ''),
+  };
 }
 
 function explainPod(history: Past, world: ClusterWorld, step: number, key: string): Why | null {
@@ -157,9 +160,10 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
     const isHere = attempt?.node === nodeName;
     return isHere ? explainAttempt(attempt, values, decisionOf(history, world, step, key)) : null;
   }
-  if (schedulerName !== DEFAULT_SCHEDULER)
+  const responsible = schedulersIn(world).filter((one) => isResponsible(one, pod));
+  if (responsible.length === 0)
     return explanation('podOfNobody', { ...values, scheduler: schedulerName });
-  const working = schedulersIn(world).find((one) => one.status === 'running' && isLeading(one));
+  const working = responsible.find((one) => one.status === 'running' && isLeading(one));
   if (working === undefined) return explanation('noScheduler', values);
   const { cycle, bindings, queue } = working;
   const binding = bindings.get(key);

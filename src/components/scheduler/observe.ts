@@ -19,6 +19,7 @@ const TELLING: readonly (readonly [string, Described['shape'], (data: Note['data
     ['bindingRejected', 'error', ({ pod, node }) => `${pod} not bound to ${node}`],
     ['bound', 'commit', ({ pod, node }) => `${pod} bound to ${node}`],
     ['elected', 'role', ({ identity }) => `${identity} leads`],
+    ['leaseReleased', 'role', ({ identity }) => `${identity} releases its lease`],
     ['leaseLost', 'error', ({ identity }) => `${identity} has lost its lease`],
   ];
 
@@ -47,6 +48,7 @@ export function viewScheduler(id: string, state: SchedulerState): SchedulerView 
     name,
     status,
     isLeading: isLeading(state),
+    configuration: state.file,
     cycle:
       cycle === null
         ? null

@@ -5,6 +5,7 @@ import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
+import { type Configuration, schedulerNameOf } from './configuration';
 import { viewScheduler } from './observe';
 import { NO_NODES } from './sim/nodeCache';
 import { schedulerProcess } from './sim/scheduler';
@@ -30,6 +31,7 @@ export const scheduler: SimPart = {
 };
 
 function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
+  const configuration = kube.scheduler.configurations[name] as Configuration; // each name has one
   return {
     status: 'stopped',
     starts: 0,
@@ -38,9 +40,12 @@ function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
     epoch: kube.epoch,
     seed,
     release: kube.release,
+    configuration,
+    file: configuration,
+    ending: null,
     connection: connect(certificate('system:kube-scheduler'), apiServersOf(kube)),
-    election: candidate(name, 'kube-scheduler'),
-    recorder: recorder({ component: 'default-scheduler' }),
+    election: candidate(name, configuration.leaderElection.resourceName),
+    recorder: recorder({ component: schedulerNameOf(configuration.profiles[0] ?? {}) }),
     told: SortedMap.of(),
     cache: NO_NODES,
     queue: NO_PODS,

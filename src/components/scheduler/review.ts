@@ -1,6 +1,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import { keyOf } from '../../kube/api';
 import type { KubeObject, Node, Pod } from '../../kube/types';
+import { schedulerNameOf } from './configuration';
 import {
   filterFor,
   findFeasibleNodes,
@@ -49,6 +50,7 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
   });
   return {
     pod,
+    schedulerName: schedulerNameOf(profile),
     requests: requestsOf(pod).requests,
     gate: gateOf(profile, pod),
     refused,

@@ -8,17 +8,25 @@ import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { Values } from '../explanation';
+import type { Configuration } from './configuration';
 
 /** kube-scheduler: it finds a node for each pod that has none. */
 
 export interface SchedulerSpec {
-  /** Short names of its copies; one of them works, the others stand by. */
+  /** Short names of all processes; of those that share a lease one works, the others stand by. */
   readonly names: readonly string[];
+  /** By those names. */
+  readonly configurations: Readonly<Record<string, Configuration>>;
 }
 
 export interface SchedulerState extends ProcessState {
   readonly name: string;
   readonly release: Release;
+  /** What it has read at its start, and what its file says now. */
+  readonly configuration: Configuration;
+  readonly file: Configuration;
+  /** It releases its lease; then it stays stopped, or is started again. null = it was not told to end. */
+  readonly ending: 'STOP' | 'EXIT' | null;
   readonly connection: Connection;
   readonly election: Election;
   /** Of what it says about its lease. */
@@ -266,6 +274,8 @@ export interface Fragment {
 /** A search with all that boards, figures and remedies need; plain data. */
 export interface Review extends Pick<Attempt, 'refused' | 'tied' | 'node' | 'preemption'> {
   readonly pod: Pod;
+  /** Of the profile that has judged it. */
+  readonly schedulerName: string;
   readonly requests: Amounts;
   /** Why it is not tried at all; the rest says what would happen without that. */
   readonly gate: PluginRefusal | null;
@@ -293,6 +303,8 @@ export interface SchedulerView {
   readonly name: string;
   readonly status: 'running' | 'stopped' | 'paused';
   readonly isLeading: boolean;
+  /** As its file says. */
+  readonly configuration: Configuration;
   /** The pod that it looks for a node for; null = none. */
   readonly cycle: {
     readonly pod: string;

@@ -126,6 +126,40 @@ export function campaign<S extends Standing>(turn: Turn<S>): void {
   attempt(turn);
 }
 
+/** `leaderElect: false`: it works without a lease, whoever else does. */
+export function leadUnopposed<S extends Standing>(turn: Turn<S>): void {
+  set(turn, {
+    chart: electionChart.transition(turn.state.election.chart, { type: 'ACQUIRED' })[0],
+  });
+}
+
+/** Begins to give the lease up (leaderelection.go, release); false = it holds none. */
+export function resign<S extends Standing>(turn: Turn<S>): boolean {
+  if (!isLeading(turn.state) || turn.state.election.seen === null) return false;
+  look(turn, 'LEASE_SEEN_LAST');
+  return true;
+}
+
+/** An answer while it resigns; true = that is over. What fails is not tried again: the lease then runs out. */
+export function hasResigned<S extends Standing>(turn: Turn<S>, answer: Answer): boolean {
+  const { name, holder, times } = turn.state.election;
+  const { what, error } = answer;
+  if (what.type === 'LEASE_RELEASED') {
+    if (error === '') note(turn, 'leaseReleased', { lease: name, identity: holder });
+    return true;
+  }
+  if (what.type !== 'LEASE_SEEN_LAST') return false;
+  const lease = answer.body as Lease; // what was asked for
+  if (error !== '' || lease.spec.holderIdentity !== holder) return true;
+  const now = microTime(turn.state.epoch, turn.now);
+  const free = { holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now };
+  const body = { ...lease, spec: { ...lease.spec, ...free } };
+  const path = pathOf(LEASES, { namespace: NAMESPACE, name });
+  const timeout = times.renewDeadline / 2;
+  call(turn, { method: 'PUT', path, body, timeout }, { type: 'LEASE_RELEASED' });
+  return false;
+}
+
 /** Whoever has written the record last writes over it at once; everybody else looks first. */
 function attempt<S extends Standing>(turn: Turn<S>): void {
   const { seen, seenAt, holder, tries } = turn.state.election;
@@ -135,10 +169,10 @@ function attempt<S extends Standing>(turn: Turn<S>): void {
   else look(turn);
 }
 
-function look<S extends Standing>(turn: Turn<S>): void {
+function look<S extends Standing>(turn: Turn<S>, type = 'LEASE_SEEN'): void {
   const { name, times } = turn.state.election;
   const path = pathOf(LEASES, { namespace: NAMESPACE, name });
-  call(turn, { method: 'GET', path, timeout: times.renewDeadline / 2 }, { type: 'LEASE_SEEN' });
+  call(turn, { method: 'GET', path, timeout: times.renewDeadline / 2 }, { type });
 }
 
 interface WrittenPurpose extends Body {

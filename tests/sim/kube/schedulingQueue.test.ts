@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { DEFAULT_CONFIGURATION } from '../../../src/components/scheduler/configuration';
 import { nodeEvents } from '../../../src/components/scheduler/sim/clusterEvents';
 import {
   addPod,
@@ -21,6 +22,7 @@ function at(seconds: number, featureGates = {}): QueueClock {
     event: 0,
     now: seconds * SECOND,
     epoch: 0,
+    configuration: DEFAULT_CONFIGURATION,
     release: { minor: 34, patch: 9, featureGates },
   };
 }

@@ -14,11 +14,11 @@ import type {
 import { fitError, noneOf } from './fitError';
 import { type Failure, unresolvable } from './framework';
 import { priorityOf, withPod } from './nodeCache';
-import type { Enabled } from './plugins';
+import type { Enabled, Profile } from './plugins';
 
 /** How a node is found for a pod: pure, step by step, with everything that was looked at (scheduler schedule_one.go). */
 
-export type Profile = readonly Enabled[];
+export type { Profile };
 
 /** Fewer nodes than this are all asked. */
 const FEASIBLE_LEAST = 100;
@@ -51,7 +51,7 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   if (nominated !== undefined && filterBeside(asked, pod, nominated, snapshot) === null)
     return { ...none, refused, feasible: [nominated.name] };
   const worth = names === null ? order : order.filter((name) => names.has(name));
-  const enough = feasibleNodesToFind(worth.length);
+  const enough = feasibleNodesToFind(worth.length, profile.percentageOfNodesToScore);
   const refusals: NodeRefusal[] = [];
   const feasible: string[] = [];
   for (let i = 0; i < worth.length && feasible.length < enough; i += 1) {

@@ -7,7 +7,7 @@ import { bind } from './binding';
 import { IDLE, type SchedulingEvent, schedulingChart } from './cycleCharts';
 import { textOf } from './fitError';
 import { snapshotOf } from './nodeCache';
-import { profileOf } from './plugins';
+import { profileFor } from './plugins';
 import { type SchedulerTurn, set } from './schedulerTurn';
 import { putBack } from './schedulingFailure';
 import { evict } from './victims';
@@ -33,11 +33,11 @@ export function beginCycle(turn: SchedulerTurn, queued: QueuedPod): void {
 
 /** The phase that it is in is over. */
 export function proceed(turn: SchedulerTurn): void {
-  const { cycle, release } = turn.state;
+  const { cycle } = turn.state;
   if (cycle === null) return;
   const { queued, snapshot, found } = cycle;
   const { pod } = queued;
-  const profile = profileOf(release);
+  const profile = profileFor(turn.state, pod);
   if (found === null) {
     const filtered = findFeasibleNodes(profile, pod, snapshot);
     set(turn, { nextStart: filtered.next });

@@ -5,8 +5,9 @@ import { referenceTo } from '../../../kube/client/recorder';
 import { wake } from '../../../kube/daemon';
 import { microTime } from '../../../kube/time';
 import type { KubeEvent, Pod } from '../../../kube/types';
+import { schedulerNameOf } from '../configuration';
 import type { ToldEvent } from '../types';
-import { DEFAULT_SCHEDULER, type SchedulerTurn, set } from './schedulerTurn';
+import { type SchedulerTurn, set } from './schedulerTurn';
 
 /**
  * What the scheduler says about pods. It has client-go's newer recorder (tools/events): what is said again of a pod
@@ -42,6 +43,7 @@ export function tell(
   pod: Pod,
   [type, reason, action]: Occasion,
   message: string,
+  schedulerName = schedulerNameOf(pod.spec),
 ): void {
   const { now, state } = turn;
   const { told, epoch, name: host } = state;
@@ -70,8 +72,8 @@ export function tell(
     firstTimestamp: null,
     lastTimestamp: null,
     eventTime: microTime(epoch, now),
-    reportingComponent: DEFAULT_SCHEDULER,
-    reportingInstance: `${DEFAULT_SCHEDULER}-${host}`,
+    reportingComponent: schedulerName,
+    reportingInstance: `${schedulerName}-${host}`,
   };
   if (told.size === 0) wake(turn, 'series', SILENCE, { type: 'SERIES' });
   const first: ToldEvent = { name: event.metadata.name, namespace, count: 1, at: now };

@@ -7,6 +7,7 @@ import type {
   NodeInfo,
   NodeRefusal,
   Preemption,
+  QueuedPod,
   Refusal,
   Snapshot,
   Wording,
@@ -23,6 +24,8 @@ export interface Plugin {
   readonly wokenBy?: readonly Waking[];
   /** A pod that is refused here is not tried at all. */
   preEnqueue?(pod: Pod): Refusal | null;
+  /** Whole numbers from 0 on by which waiting pods are sorted, the least first. */
+  queueSort?(queued: Pick<QueuedPod, 'pod' | 'since'>): readonly number[];
   /** Once for each pod, before any node is asked. */
   preFilter?(pod: Pod, snapshot: Snapshot): PreFiltered;
   filter?(pod: Pod, node: NodeInfo): Refusal | null;

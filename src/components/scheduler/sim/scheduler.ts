@@ -1,31 +1,30 @@
 import { SortedMap } from '../../../kernel/sortedMap';
+import type { Component } from '../../../kernel/types';
 import { keyOf } from '../../../kube/api';
 import { closeConnection, reconnected } from '../../../kube/client/apiClient';
 import { type Change, follow, hasSynced, listen } from '../../../kube/client/informer';
 import {
   campaign,
   candidate,
+  hasResigned,
   hearElection,
   isLeading,
+  leadUnopposed,
+  resign,
   tickElection,
 } from '../../../kube/client/leaderElection';
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { processOf, wake } from '../../../kube/daemon';
 import type { Node, Pod } from '../../../kube/types';
+import { schedulerNameOf, type Tuning, tuned } from '../configuration';
 import type { QueuedPod, SchedulerState } from '../types';
 import { confirmBinding, hearBinding, isAssumed } from './binding';
 import { nodeEvents, podEvents } from './clusterEvents';
 import { beginCycle, proceed } from './cycle';
 import { endSeries, FAILED, hearTold, tell } from './eventSeries';
 import { dropNode, dropPod, LISTED, NO_NODES, placePod, putNode } from './nodeCache';
-import {
-  clockOf,
-  DEFAULT_SCHEDULER,
-  happen,
-  nodeOf,
-  type SchedulerTurn,
-  set,
-} from './schedulerTurn';
+import { isResponsible } from './plugins';
+import { clockOf, happen, nodeOf, type SchedulerTurn, set } from './schedulerTurn';
 import {
   addPod,
   flushQueue,
@@ -38,9 +37,37 @@ import {
 import { hearVictim } from './victims';
 
 /** kube-scheduler: it watches for pods without a node and writes one on each. */
-export const schedulerProcess = processOf<SchedulerState>({
+export const schedulerProcess: Component<SchedulerState> = {
+  react(state, event) {
+    // Of the verbs `reconfigure` and `crash`.
+    const body = event.body as Tuning & { type: string; profile?: string; signal?: string };
+    const terminate = (before: SchedulerState, ending: SchedulerState['ending']) =>
+      living.react(before, { ...event, body: { type: 'SIGTERM', ending } as Termination });
+    if (body.type === 'RECONFIGURE') {
+      // The file changes whether or not the process runs.
+      const profiles = state.file.profiles.map((one, i) => {
+        const isMeant =
+          body.profile === undefined ? i === 0 : schedulerNameOf(one) === body.profile;
+        return isMeant ? tuned(one, body) : one;
+      });
+      return terminate({ ...state, file: { ...state.file, profiles } }, state.ending ?? 'EXIT');
+    }
+    if (body.type === 'STOP' && body.signal === 'TERM' && state.status === 'running')
+      return terminate(state, 'STOP');
+    if (body.type === 'START' && state.ending !== null) return terminate(state, 'EXIT');
+    return living.react(state, event);
+  },
+};
+
+interface Termination extends Pick<SchedulerState, 'ending'> {
+  readonly type: 'SIGTERM';
+}
+
+const living = processOf<SchedulerState>({
   fresh: (state) => ({
     ...state,
+    configuration: state.file,
+    ending: null,
     connection: reconnected(state.connection),
     election: candidate(state.election.identity, state.election.name),
     recorder: recorder(state.recorder.source),
@@ -60,7 +87,8 @@ export const schedulerProcess = processOf<SchedulerState>({
     follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query: '' });
     for (const [resource, { apiVersion }] of Object.entries(LISTED))
       follow(turn, resource, { apiVersion, resource, query: '' });
-    campaign(turn);
+    if (turn.state.configuration.leaderElection.leaderElect) campaign(turn);
+    else leadUnopposed(turn);
   },
   hear,
   close: closeConnection,
@@ -68,11 +96,26 @@ export const schedulerProcess = processOf<SchedulerState>({
 
 function hear(turn: SchedulerTurn): void {
   const { type } = turn.event.body;
+  if (type === 'SIGTERM' || turn.state.ending !== null) {
+    shutDown(turn);
+    return;
+  }
   if (type === 'SCHEDULING') proceed(turn);
   else if (type === 'FLUSH') set(turn, { flushAt: null });
   else if (type === 'SERIES') endSeries(turn);
   else if (tickElection(turn) === null) listenTo(turn);
   work(turn);
+}
+
+/** It works no more, and spares its successor the wait for its lease (cmd/kube-scheduler, ReleaseOnCancel). */
+function shutDown(turn: SchedulerTurn): void {
+  const { body } = turn.event;
+  const isNews = turn.state.ending === null;
+  if (body.type === 'SIGTERM') set(turn, { ending: (body as Termination).ending, cycle: null });
+  const isOver = isNews
+    ? !resign(turn)
+    : listen(turn)?.answers.some((answer) => hasResigned(turn, answer));
+  if (isOver) wake(turn, 'exit', 0, { type: turn.state.ending ?? 'STOP' });
 }
 
 function listenTo(turn: SchedulerTurn): void {
@@ -145,10 +188,7 @@ function hearPod(turn: SchedulerTurn, { type, object, before }: Change<Pod>): vo
     set(turn, { queue: removePod(turn.state.queue, object) });
     confirmBinding(turn, object);
     happen(turn, [{ resource: 'AssignedPod', action: 'Add', before: null, after: object }]);
-  } else if (
-    (object.spec.schedulerName ?? DEFAULT_SCHEDULER) === DEFAULT_SCHEDULER &&
-    !isAssumed(turn.state, object)
-  ) {
+  } else if (isResponsible(turn.state, object) && !isAssumed(turn.state, object)) {
     keepWaiting(turn, object, before);
   }
 }

@@ -7,15 +7,16 @@ import { type QueueClock, wakePods } from './schedulingQueue';
 
 export type SchedulerTurn = Turn<SchedulerState>;
 
-/** Whoever asks for another one waits for that one. */
-export const DEFAULT_SCHEDULER = 'default-scheduler';
-
 export function set(turn: SchedulerTurn, change: Partial<SchedulerState>): void {
   turn.state = { ...turn.state, ...change };
 }
 
-export function clockOf({ now, event, state: { epoch, release } }: SchedulerTurn): QueueClock {
-  return { now, epoch, release, event: event.id };
+export function clockOf({
+  now,
+  event,
+  state: { epoch, release, configuration },
+}: SchedulerTurn): QueueClock {
+  return { now, epoch, release, configuration, event: event.id };
 }
 
 export function nodeOf({ spec }: Pod): string {

@@ -1,12 +1,11 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
 import { keyOf } from '../../../kube/api';
-import { isEnabled, isSince, type Release } from '../../../kube/release';
+import { isEnabled, isSince } from '../../../kube/release';
 import type { Pod } from '../../../kube/types';
 import type { Attempt, ClusterEvent, QueuedPod, QueuePart, SchedulingQueue } from '../types';
 import { gateOf } from './algorithm';
-import { priorityOf } from './nodeCache';
-import { type Enabled, profileOf } from './plugins';
+import { type Configured, type Enabled, profileFor } from './plugins';
 
 /**
  * Pods without a node: who is next, who waits for its time, and who for something to happen (scheduler
@@ -14,17 +13,14 @@ import { type Enabled, profileOf } from './plugins';
  */
 
 /** What every rule of the queue needs to know. `epoch`: the run's beginning; whole seconds are those of the calendar. */
-export interface QueueClock {
+export interface QueueClock extends Configured {
   readonly now: Micros;
   readonly epoch: Micros;
-  readonly release: Release;
   /** What happens now. */
   readonly event: EventId;
 }
 
 const SECOND = 1_000_000;
-/** podInitialBackoffSeconds and podMaxBackoffSeconds (apis/config/v1/defaults.go). */
-const BACKOFF = { first: SECOND, most: 10 * SECOND };
 /** Pods that have waited for so long in vain are tried again; it is looked every 30 s (scheduling_queue.go). */
 const LONGEST_WAIT = 300 * SECOND;
 const FLUSH_PERIOD = 30 * SECOND;
@@ -70,7 +66,7 @@ export function updatePod(
 ): SchedulingQueue {
   const known = queue.pods.get(keyOf(pod));
   if (known === undefined) return addPod(queue, pod, clock);
-  const changed = put(removed(queue, known), { ...known, pod });
+  const changed = put(removed(queue, known), { ...known, pod }, clock);
   if (known.part !== 'unschedulablePods') return changed;
   return events.reduce((next, event) => wakeOne(next, keyOf(pod), event, clock), changed);
 }
@@ -134,11 +130,11 @@ export function returnPod(
     entry: queue.entries,
     backoffEnd: backoffEnd(counted, clock),
   };
-  const profile = profileOf(clock.release);
+  const profile = profileFor(clock, queued.pod);
   const isWorthIt = isError || events.some((event) => helps(profile, queued, event));
   return isWorthIt
     ? tryAgain(queue, queued, clock)
-    : put(queue, { ...queued, part: 'unschedulablePods' });
+    : put(queue, { ...queued, part: 'unschedulablePods' }, clock);
 }
 
 /** Wakes those whom an event may help. */
@@ -205,7 +201,7 @@ function wakeOne(
 ): SchedulingQueue {
   const queued = queue.pods.get(key);
   if (queued?.part !== 'unschedulablePods') return queue;
-  if (!helps(profileOf(clock.release), queued, event)) return queue;
+  if (!helps(profileFor(clock, queued.pod), queued, event)) return queue;
   return tryAgain(removed(queue, queued), queued, clock);
 }
 
@@ -231,35 +227,45 @@ function helps(
 function tryAgain(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
   if (queued.backoffEnd <= clock.now) return activate(queue, queued, clock);
   const part = queued.refusedBy.length === 0 ? 'errorBackoffQ' : 'backoffQ';
-  return put(queue, { ...queued, part, because: clock.event });
+  return put(queue, { ...queued, part, because: clock.event }, clock);
 }
 
 function activate(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
-  const gate = gateOf(profileOf(clock.release), queued.pod);
+  const gate = gateOf(profileFor(clock, queued.pod), queued.pod);
   const part = gate === null ? 'activeQ' : 'unschedulablePods';
-  return put(queue, { ...queued, gate, part, because: clock.event });
+  return put(queue, { ...queued, gate, part, because: clock.event }, clock);
 }
 
-/** How long a pod is not tried again: 1 s, 2 s, 4 s, 8 s, then 10 s. */
-function backoffOf({ attempts, refusals, errors }: QueuedPod, release: Release): Micros {
+/** How long a pod is not tried again; by default 1 s, 2 s, 4 s, 8 s, then 10 s. */
+function backoffOf(
+  { attempts, refusals, errors }: QueuedPod,
+  { release, configuration }: Configured,
+): Micros {
   const count = !isSince(release, 34) ? attempts : errors > 0 ? errors : refusals;
-  return Math.min(BACKOFF.most, BACKOFF.first * 2 ** (count - 1));
+  return (
+    SECOND *
+    Math.min(
+      configuration.podMaxBackoffSeconds,
+      configuration.podInitialBackoffSeconds * 2 ** (count - 1),
+    )
+  );
 }
 
 /**
  * Whole seconds are flushed together, so that within one the more important pods come first: what ends within a
  * second is over with the next one.
  */
-function backoffEnd(queued: QueuedPod, { now, release, epoch }: QueueClock): Micros {
-  const end = now + backoffOf(queued, release);
+function backoffEnd(queued: QueuedPod, clock: QueueClock): Micros {
+  const { now, release, epoch } = clock;
+  const end = now + backoffOf(queued, clock);
   if (!isEnabled(release, 'SchedulerPopFromBackoffQ')) return end;
   return Math.floor((epoch + end) / SECOND) * SECOND - epoch + SECOND;
 }
 
-function put(queue: SchedulingQueue, queued: QueuedPod): SchedulingQueue {
+function put(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
   const key = keyOf(queued.pod);
   const { part } = queued;
-  const rank = rankOf(queued);
+  const rank = rankOf(queued, profileFor(clock, queued.pod));
   return {
     ...queue,
     pods: queue.pods.with(key, { ...queued, rank }),
@@ -276,10 +282,15 @@ function removed(queue: SchedulingQueue, { pod, part, rank }: QueuedPod): Schedu
   };
 }
 
-/** Texts that sort as the pods do: the more important first, then whoever came first (plugins/queuesort). */
-function rankOf({ part, pod, since, entry, gate, backoffEnd }: QueuedPod): string {
+/** Texts that sort as the pods do. */
+function rankOf(
+  { part, pod, since, entry, gate, backoffEnd }: QueuedPod,
+  profile: readonly Enabled[],
+): string {
   const come = `${digits(since)} ${digits(entry)}`;
-  const order = `${digits(2 ** 31 - priorityOf(pod))} ${come}`;
+  const sorted =
+    profile.find(({ plugin }) => plugin.queueSort)?.plugin.queueSort?.({ pod, since }) ?? [];
+  const order = [...sorted, entry].map(digits).join(' ');
   switch (part) {
     case 'activeQ':
       return order;

@@ -4,6 +4,7 @@ import { type Answer, call } from '../../../kube/client/apiClient';
 import { note } from '../../../kube/daemon';
 import { timestamp } from '../../../kube/time';
 import type { Pod } from '../../../kube/types';
+import { schedulerNameOf } from '../configuration';
 import type { Preemption } from '../types';
 import { PREEMPTED, tell } from './eventSeries';
 import type { SchedulerTurn } from './schedulerTurn';
@@ -17,9 +18,16 @@ interface VictimPurpose extends Body {
   readonly node: string;
   /** Uid of the pod that takes the place. */
   readonly for: string;
+  /** Its profile speaks, whichever has placed the victim. */
+  readonly by: string;
 }
 
-export function evict(turn: SchedulerTurn, { metadata }: Pod, { node, victims }: Preemption): void {
+export function evict(
+  turn: SchedulerTurn,
+  { metadata, spec }: Pod,
+  { node, victims }: Preemption,
+): void {
+  const by = schedulerNameOf(spec);
   note(turn, 'preempted', { pod: keyOf({ metadata }), node, victims: victims.map(keyOf) });
   for (const victim of victims) {
     const { name, namespace } = victim.metadata;
@@ -27,10 +35,10 @@ export function evict(turn: SchedulerTurn, { metadata }: Pod, { node, victims }:
       type: 'DisruptionTarget',
       status: 'True',
       reason: 'PreemptionByScheduler',
-      message: 'default-scheduler: preempting to accommodate a higher priority pod',
+      message: `${by}: preempting to accommodate a higher priority pod`,
       lastTransitionTime: timestamp(turn.state.epoch, turn.now),
     };
-    const what: VictimPurpose = { type: 'VICTIM_MARKED', victim, node, for: metadata.uid };
+    const what: VictimPurpose = { type: 'VICTIM_MARKED', victim, node, for: metadata.uid, by };
     patchStatus(turn, { name, namespace }, { status: { conditions: [condition] } }, what);
   }
 }
@@ -44,7 +52,7 @@ export function hearVictim(turn: SchedulerTurn, { what, error }: Answer): void {
     const path = pathOf({ apiVersion: 'v1', resource: 'pods' }, { namespace, name });
     call(turn, { method: 'DELETE', path, body: {} }, { ...purpose, type: 'VICTIM_DELETED' });
   } else if (what.type === 'VICTIM_DELETED') {
-    const { victim, node, for: preemptor } = what as VictimPurpose;
-    tell(turn, victim, PREEMPTED, `Preempted by pod ${preemptor} on node ${node}`);
+    const { victim, node, for: preemptor, by } = what as VictimPurpose;
+    tell(turn, victim, PREEMPTED, `Preempted by pod ${preemptor} on node ${node}`, by);
   }
 }

@@ -13,7 +13,7 @@ interface FitArgs {
 }
 interface ScoringStrategy {
   readonly type: 'LeastAllocated' | 'MostAllocated' | 'RequestedToCapacityRatio';
-  readonly resources: readonly { readonly name: string; readonly weight: number }[];
+  readonly resources?: readonly { readonly name: string; readonly weight?: number }[];
   readonly requestedToCapacityRatio?: { readonly shape: readonly Point[] };
 }
 interface Point {
@@ -131,12 +131,14 @@ function hasGrown(pod: Pod, before: Amounts, after: Amounts): boolean {
 function scored(
   pod: Pod,
   node: NodeInfo,
-  { type, resources, requestedToCapacityRatio }: ScoringStrategy,
+  { type, resources = [], requestedToCapacityRatio }: ScoringStrategy,
 ): number {
   const shape = requestedToCapacityRatio?.shape ?? [];
   let sum = 0;
   let weights = 0;
-  for (const { name, weight } of resources) {
+  for (const { name, weight } of resources.length > 0
+    ? resources
+    : (LEAST_ALLOCATED.resources ?? [])) {
     const own = requestsOf(pod).nonZero[name] ?? 0;
     const allocatable = node.allocatable[name] ?? 0;
     if (allocatable === 0 || (own === 0 && isScalar(name))) continue;
@@ -149,8 +151,8 @@ function scored(
           : onShape(used > allocatable ? BEST : Math.trunc((used * BEST) / allocatable), shape);
     // Along a shape, a resource without a score does not count at all.
     if (type === 'RequestedToCapacityRatio' && score <= 0) continue;
-    sum += score * weight;
-    weights += weight;
+    sum += score * (weight || 1);
+    weights += weight || 1;
   }
   if (weights === 0) return 0;
   return type === 'RequestedToCapacityRatio'
