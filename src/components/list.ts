@@ -23,6 +23,7 @@ import { kubectlVerbs } from './kubectl/verbs';
 import { kubeletNames } from './kubelet/names';
 import { kubeletSeen } from './kubelet/observe';
 import type { KubeletView } from './kubelet/types';
+import { kubeletVerbs } from './kubelet/verbs';
 import type { LaneView, ReaderView } from './laboratory/laneView';
 import { laboratoryNames } from './laboratory/names';
 import { laboratorySeen } from './laboratory/observe';
@@ -239,6 +240,7 @@ export const VERBS = [
   ...etcdVerbs,
   ...clientVerbs,
   ...laboratoryVerbs,
+  ...kubeletVerbs,
   ...kubectlVerbs,
 ] as const;
 

@@ -7,7 +7,7 @@ import { client } from './client/schema';
 import { controllers, controllersOf } from './controllers/schema';
 import { etcd, etcdOf } from './etcd/schema';
 import { manifests } from './kubectl/schema';
-import { images, kubeletsOf, nodes } from './kubelet/schema';
+import { images, kubeletsOf, nodes, zoneLinks, zones } from './kubelet/schema';
 import { lab, labOf, type RawLab } from './laboratory/schema';
 import { labNetwork } from './laboratory/sim/network';
 import { network } from './network/schema';
@@ -54,6 +54,7 @@ const gates = v.record(
 /** Settings that mean nothing without nodes. */
 export const kubeSettings = {
   images: v.optional(images, {}),
+  zones: v.optional(zones),
   apiserver: v.optional(apiserver, {}),
   scheduler: v.optional(scheduler, {}),
   controllers: v.optional(controllers, {}),
@@ -84,9 +85,12 @@ type RawKubernetes = { [F in keyof typeof kubernetes]: InferOutput<(typeof kuber
 
 export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
   if (raw.lab !== null) return laboratoryOf(raw, raw.lab);
+  const kubelets = kubeletsOf(raw.nodes ?? [], raw.images);
+  // What is said of a single link holds, so it comes last.
+  const links = [...zoneLinks(kubelets, raw.zones), ...raw.network.links];
   return {
     etcd: etcdOf(raw.etcd),
-    network: { ...raw.network, links: raw.network.links as ClusterSpec['network']['links'] },
+    network: { ...raw.network, links: links as ClusterSpec['network']['links'] },
     clients: raw.clients.map(({ title: _, ...client }) => client),
     lab: null,
     kube:
@@ -99,7 +103,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             apiserver: apiserverOf(raw.apiserver),
             scheduler: schedulerOf(raw.scheduler),
             controllers: controllersOf(raw.controllers),
-            kubelets: kubeletsOf(raw.nodes, raw.images),
+            kubelets,
           },
   };
 }

@@ -1,3 +1,4 @@
+import { ZONE } from '../components/kubelet/types';
 import type { Action } from '../components/list';
 import { type Finding, finding, type Path } from './findings';
 import type { Scenario } from './types';
@@ -7,7 +8,20 @@ import type { Scenario } from './types';
  * Only what is sure: a condition or a role (`leader`) may mean anybody, and from then on nothing is.
  */
 export function doubtsOf(scenario: Scenario): Finding[] {
-  return [...pastSteps(scenario), ...idleActions(scenario)];
+  return [...pastSteps(scenario), ...idleActions(scenario), ...emptyZones(scenario)];
+}
+
+function emptyZones({ timeline, cluster }: Scenario): Finding[] {
+  const zones = cluster.kube?.kubelets.map(({ labels }) => labels[ZONE]) ?? [];
+  return timeline.flatMap(({ action }, i) =>
+    action.do === 'power' && !zones.includes(action.zone)
+      ? finding(
+          ['timeline', i, 'zone'],
+          `no node begins in zone ${action.zone}`,
+          `give one of cluster.nodes zone: ${action.zone}`,
+        )
+      : [],
+  );
 }
 
 /** Steps are told in the order of the document. */

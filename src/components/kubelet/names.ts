@@ -8,7 +8,7 @@ export const kubeletNames: Names = {
   entities: { kubelet: names },
   processes: { kubelet: names },
   machines: names,
-  happenings: ['reported', 'podWorker', 'orphan'],
+  happenings: ['reported', 'podWorker', 'orphan', 'PodQuestion', 'PodAnswer', 'roundTrip'],
   lanes: { nodes: { en: 'nodes', ko: 'nodes' } },
   found: {
     // Its node has the same name.

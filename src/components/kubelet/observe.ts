@@ -1,13 +1,33 @@
-import type { SimEvent } from '../../kernel/types';
-import type { Described, Seen } from '../contract';
+import type { Body, SimEvent } from '../../kernel/types';
+import type { Described, FlightWords, Seen } from '../contract';
 import { short } from '../explanation';
 import { describeApi, flightOfApi } from '../kubeTalk';
-import type { KubeletState, KubeletView, NodePodView, PodWorker, RuntimePod } from './types';
+import { cpuUse } from './sim/usage';
+import { type KubeletState, type KubeletView, type NodePodView, type PodMessage, type PodWorker, type RuntimePod, ZONE } from './types';
 
 /** What happens on nodes, in the words of the timeline: the kubelet's own Events, verbatim. */
-export const kubeletSeen: Seen = { kinds: ['kubelet'], describe, flight: flightOfApi };
+export const kubeletSeen: Seen = { kinds: ['kubelet'], describe, flight };
+
+function isOfPods(body: Body): body is PodMessage {
+  return body.type === 'PodQuestion' || body.type === 'PodAnswer';
+}
+
+function wayOf({ type, pod, peer }: PodMessage): string {
+  return (type === 'PodQuestion' ? [pod, peer] : [peer, pod]).map(short).join('→');
+}
+
+function flight(body: Body): FlightWords | null {
+  if (!isOfPods(body)) return flightOfApi(body);
+  return { type: body.type, term: 0, label: wayOf(body), reject: false };
+}
 
 function describe(event: SimEvent): Described {
+  const { body, at } = event;
+  if (isOfPods(body)) {
+    const isAnswer = body.type === 'PodAnswer';
+    const label = `${wayOf(body)}${isAnswer ? ` after ${(at - body.askedAt) / 1_000} ms` : ''}`;
+    return { lane: 'nodes', shape: isAnswer ? 'response' : 'request', label, visible: isAnswer };
+  }
   const said = event.notes.filter(({ reason }) => reason === 'reported').at(-1);
   if (said === undefined) return describeApi(event, 'nodes');
   const { type, message, object } = said.data as {
@@ -30,15 +50,19 @@ export function viewKubelet(id: string, state: KubeletState, at: number): Kubele
   const known = views.get(state);
   if (known !== undefined && (known.at === at || !changes(state, known.at, at))) return known.view;
   const { spec, status, machine, workers } = state;
+  const cpuOf = cpuUse(state, at);
   const view: KubeletView = {
     kind: 'kubelet',
     id,
     name: spec.name,
     status,
     isOff: machine.offSince !== null,
-    pods: [...machine.pods.values()].map((pod) =>
-      viewPod(pod, workers.get(pod.uid) ?? null, machine.offSince ?? at, machine.offSince !== null),
-    ),
+    zone: machine.boots === 0 ? '' : (spec.labels[ZONE] ?? ''),
+    pods: [...machine.pods.values()].map((pod) => ({
+      ...viewPod(pod, workers.get(pod.uid) ?? null, machine.offSince ?? at, machine.offSince !== null),
+      cpu: cpuOf(pod),
+      answer: pod.answer ?? null,
+    })),
     images: [...machine.images.keys()],
   };
   views.set(state, { at, view });
@@ -58,7 +82,7 @@ function viewPod(
   worker: PodWorker | null,
   at: number,
   isOff: boolean,
-): NodePodView {
+): Omit<NodePodView, 'cpu' | 'answer'> {
   const newest = containers.filter((one, i) =>
     containers.slice(i + 1).every((later) => later.name !== one.name),
   );

@@ -8,27 +8,70 @@ import { viewKubelet } from './observe';
 import { newMachine } from './sim/containerd';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
-import type { KubeletSpec, KubeletState } from './types';
+import { millisOf } from '../../kube/quantity';
+import { requestsOf } from '../scheduler/sim/podRequests';
+import { cpuUse, memoryUse, sumOf } from './sim/usage';
+import type { KubeletSpec, KubeletState, PodWorker } from './types';
 
 /** The nodes' kubelets, as the simulation knows them. */
 export const kubelet: SimPart = {
   kinds: ['kubelet'],
   // Whoever is founded here has a kubelet's state.
   reacting: () => () => kubeletProcess as unknown as Component,
-  found: ({ kube }, seed) =>
-    (kube?.kubelets ?? []).map((spec, i) => ({
+  found: ({ kube }, seed) => {
+    const neighbours = kube?.kubelets.map(({ name }) => name) ?? [];
+    return (kube?.kubelets ?? []).map((spec, i) => ({
       id: `kubelet/${spec.name}`,
-      state: stateOf(spec, kube as KubeSpec, seed, i), // there are nodes only then
+      state: { ...stateOf(spec, kube as KubeSpec, seed, i), neighbours }, // there are nodes only then
       starts: !spec.joinsLater,
-    })),
+    }));
+  },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world, at }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('kubelet/')) yield [id, viewKubelet(id, slot.state as KubeletState, at)];
   },
+  outcome: ({ world, at }) => ({
+    get machines() {
+      const all = [...world.entities]
+        .filter(([id]) => id.startsWith('kubelet/'))
+        .map(([, { state }]) => state as KubeletState);
+      return Object.fromEntries(all.map((state) => [state.spec.name, outcomeOf(state, at)]));
+    },
+  }),
+  outcomeFrom: 'kubelet',
 };
 
-function stateOf(spec: KubeletSpec, kube: KubeSpec, seed: number, position: number): KubeletState {
+/** What really goes on on a machine, whatever the API server believes. In processors and bytes. */
+function outcomeOf(state: KubeletState, at: number) {
+  const { machine, workers, spec } = state;
+  const cpuOf = cpuUse(state, at);
+  const pods = [...machine.pods.values()];
+  const requestOf = (worker?: PodWorker) =>
+    worker === undefined || worker.chart.value === 'terminated'
+      ? 0
+      : (requestsOf(worker.pod).requests.cpu ?? 0);
+  const capacity = millisOf(spec.capacity.cpu ?? '0');
+  const used = sumOf(pods, (pod) => cpuOf(pod).used);
+  const requested = sumOf([...workers.values()], requestOf);
+  return {
+    isOff: machine.offSince !== null,
+    cpu: {
+      used: used / 1_000,
+      // Cut, not rounded, as by `kubectl top`.
+      percent: Math.floor((used * 100) / Math.max(1, capacity)),
+      requested: requested / 1_000,
+      free: (capacity - requested) / 1_000,
+    },
+    pods: pods.map((pod) => ({
+      name: pod.name,
+      cpu: { used: cpuOf(pod).used / 1_000, requested: requestOf(workers.get(pod.uid)) / 1_000 },
+      memory: memoryUse(machine, pod, at),
+    })),
+  };
+}
+
+function stateOf(spec: KubeletSpec, kube: KubeSpec, seed: number, position: number): Omit<KubeletState, 'neighbours'> {
   const user = certificate(`system:node:${spec.name}`, 'system:nodes');
   return {
     status: 'stopped',

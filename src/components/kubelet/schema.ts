@@ -1,9 +1,10 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { nanosOf, unitsOf } from '../../kube/quantity';
-import { duration, integer, name } from '../values';
+import { millisOf, nanosOf, unitsOf } from '../../kube/quantity';
+import type { LinkSpec } from '../network/types';
+import { duration, integer, latency, name, span } from '../values';
 import { tableName, USUAL_BYTES } from './sim/registry';
-import type { ImageSpec, KubeletSpec } from './types';
+import { type ImageSpec, type KubeletSpec, ZONE } from './types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
 const quantity = v.pipe(
@@ -11,6 +12,7 @@ const quantity = v.pipe(
   v.transform(String),
   v.check((text) => (nanosOf(text) ?? -1n) >= 0n, QUANTITY_HELP),
 );
+const LABEL_HELP = 'write a label such as app=cache';
 const labels = v.record(v.string(), v.string('write a text, in quotation marks'));
 
 const image = v.pipe(
@@ -27,14 +29,31 @@ const image = v.pipe(
     exits: v.optional(v.nullable(integer(0, 255)), null),
     /** … so long after its start. */
     after: v.optional(duration, '0s'),
+    uses: v.optional(
+      v.strictObject({
+        cpu: v.optional(quantity, '0'),
+        memory: v.optional(quantity, '0'),
+        /** Memory, with each second. */
+        grows: v.optional(quantity, '0'),
+      }),
+      {},
+    ),
+    asks: v.optional(
+      v.strictObject({
+        label: v.pipe(v.string(LABEL_HELP), v.regex(/^[\w./-]+=[\w.-]+$/, LABEL_HELP)),
+        every: v.optional(span, '1s'),
+      }),
+    ),
   }),
   v.transform(
-    ({ size, missing, ready, exits, after }): ImageSpec => ({
+    ({ size, missing, ready, exits, after, uses, asks }): ImageSpec => ({
       bytes: unitsOf(size),
       missing,
       ready: ready === 'never' ? null : ready,
       exits,
       after,
+      uses: { milliCpu: millisOf(uses.cpu), bytes: unitsOf(uses.memory), grows: unitsOf(uses.grows) },
+      asks: asks ?? null,
     }),
   ),
 );
@@ -54,6 +73,8 @@ const node = v.strictObject({
     '110',
   ),
   labels: v.optional(labels, {}),
+  /** Short for its label. */
+  zone: v.optional(name),
   taints: v.optional(
     v.array(
       v.strictObject({
@@ -102,13 +123,32 @@ export function kubeletsOf(
   const images = Object.fromEntries(
     Object.entries(known).map(([name, spec]) => [tableName(name), spec]),
   );
-  return raw.map(({ name, cpu, memory, pods, labels, taints, images: pulled, later }) => ({
+  return raw.map(({ name, cpu, memory, pods, labels, zone, taints, images: pulled, later }) => ({
     name,
     images,
     pulled,
     joinsLater: later,
     capacity: { cpu, 'ephemeral-storage': DISK, memory, pods },
-    labels,
+    labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
     taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
   }));
+}
+
+/** One way between two nodes of a zone, and between those of two zones. */
+export const zones = v.strictObject({ near: latency, far: latency });
+
+export function zoneLinks(
+  kubelets: readonly KubeletSpec[],
+  ways: InferOutput<typeof zones> | undefined,
+): LinkSpec[] {
+  if (ways === undefined) return [];
+  const placed = kubelets.filter((one) => ZONE in one.labels);
+  return placed.flatMap((from, i) =>
+    placed.slice(i + 1).map((to) => ({
+      from: from.name,
+      to: to.name,
+      oneWay: false,
+      latency: from.labels[ZONE] === to.labels[ZONE] ? ways.near : ways.far,
+    })),
+  );
 }

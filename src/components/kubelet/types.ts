@@ -9,6 +9,8 @@ import type { Labels, Lease, Pod, PodStatus, ResourceList, Taint } from '../../k
 
 /** A machine with its kubelet: it runs the pods that are bound to it. */
 
+export const ZONE = 'topology.kubernetes.io/zone';
+
 export interface KubeletSpec {
   /** Of the node. */
   readonly name: string;
@@ -34,6 +36,47 @@ export interface ImageSpec {
   readonly exits: number | null;
   /** So long after its start, if it ends. */
   readonly after: Micros;
+  readonly uses: Appetite;
+  readonly asks: Asking | null;
+}
+
+/** What a program takes where nothing holds it back. */
+export interface Appetite {
+  readonly milliCpu: number;
+  /** Memory at its start, and how much more with each second. */
+  readonly bytes: number;
+  readonly grows: number;
+}
+
+/** A program asks the pods of its namespace that have a label, `app=cache`, in turn. */
+export interface Asking {
+  readonly label: string;
+  readonly every: Micros;
+}
+
+/** From one machine to another and back. Pods go by `default/web`. */
+export interface PodMessage {
+  readonly type: 'PodQuestion' | 'PodAnswer';
+  readonly pod: string;
+  readonly uid: string;
+  readonly peer: string;
+  readonly peerUid: string;
+  readonly askedAt: Micros;
+}
+
+/** The newest answer that a pod has had. */
+export interface RoundTrip {
+  /** `default/cache`. */
+  readonly peer: string;
+  readonly node: string;
+  readonly took: Micros;
+}
+
+/** Thousandths of a processor. */
+export interface CpuUse {
+  readonly used: number;
+  /** What it would take; more than `used` = it is throttled. */
+  readonly wanted: number;
 }
 
 export interface KubeletState extends ProcessState {
@@ -42,6 +85,8 @@ export interface KubeletState extends ProcessState {
   /** Of the machine, and the first three numbers of its pods' addresses: `10.244.1`. */
   readonly address: string;
   readonly podRange: string;
+  /** Nodes that have a machine: only these can be reached. */
+  readonly neighbours: readonly string[];
   readonly connection: Connection;
   readonly recorder: Recorder;
   readonly machine: Machine;
@@ -105,6 +150,7 @@ export interface RuntimePod {
   readonly sandbox: Sandbox | null;
   /** In the order in which they were started; of each name the last two are kept. */
   readonly containers: readonly RuntimeContainer[];
+  readonly answer?: RoundTrip;
 }
 export interface Sandbox {
   readonly address: string;
@@ -122,13 +168,20 @@ export interface RuntimeContainer {
   readonly restarts: number;
   readonly startedAt: Micros;
   readonly program: Program;
+  readonly cgroup: Cgroup;
   /** When and how it ends, or has ended; null = it runs until somebody stops it. */
   readonly end: ContainerEnd | null;
+}
+/** What the kernel is told of a container's request and limits; a limit of 0 is none. */
+export interface Cgroup {
+  readonly shares: number;
+  readonly milliCpu: number;
+  readonly bytes: number;
 }
 export interface ContainerEnd {
   readonly at: Micros;
   readonly exitCode: number;
-  /** `Completed`, `Error`, `Unknown`. */
+  /** `Completed`, `Error`, `OOMKilled`, `Unknown`. */
   readonly reason: string;
 }
 
@@ -143,6 +196,8 @@ export interface Program {
   readonly ports: readonly number[];
   /** It serves files and knows no path but `/`. */
   readonly isWebServer: boolean;
+  readonly uses: Appetite;
+  readonly asks: Asking | null;
   /** Files that it makes and removes. */
   readonly files: readonly { readonly path: string; readonly from: Micros; readonly to: Micros }[];
 }
@@ -235,6 +290,8 @@ export interface KubeletView {
   readonly status: 'running' | 'stopped' | 'paused';
   /** The machine is off: not only its kubelet is gone. */
   readonly isOff: boolean;
+  /** '' = it stands in none, or has not joined yet. */
+  readonly zone: string;
   /** Pods whose containers are on the machine, known to the API server or not. */
   readonly pods: readonly NodePodView[];
   /** Full references of the images on its disk. */
@@ -247,6 +304,8 @@ export interface NodePodView {
   /** Of its worker; null = the kubelet does not run, or knows nothing of it. */
   readonly worker: WorkerState | null;
   readonly address: string;
+  readonly cpu: CpuUse;
+  readonly answer: RoundTrip | null;
   readonly containers: readonly {
     readonly name: string;
     readonly isRunning: boolean;

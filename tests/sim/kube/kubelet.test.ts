@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { viewKubelet } from '../../../src/components/kubelet/observe';
+import { parseTime } from '../../../src/kube/time';
 import type { KubeletState } from '../../../src/components/kubelet/types';
 import type { KubeEvent, Lease, Node, Pod } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
@@ -328,4 +330,65 @@ test('pods wait for their ConfigMap, which is watched as long as one of them is 
   expect(
     nodes.kubelet.connection.calls.filter(({ request }) => request.path.includes('configmaps')),
   ).toEqual([]);
+});
+
+test('a node names the images that it came with, and a later one is unknown until it is switched on', () => {
+  const nodes = [{ name: 'node-a', images: ['model:1'] }, { name: 'node-b', later: true }];
+  const cluster = new Nodes({ ...ONE, nodes, images: { model: { size: '3Gi' } } });
+  const sizes = () =>
+    cluster.stored<Node>('/registry/minions/').map(({ status }) => status.images?.[0]?.sizeBytes);
+  expect(sizes()).toEqual([3 * 2 ** 30]);
+  cluster.act({ do: 'restart', target: 'node-b' });
+  cluster.for(1);
+  expect(sizes()).toEqual([3 * 2 ** 30, undefined]);
+});
+
+test('a program is throttled at its limit, and a crowded machine is shared by requests', () => {
+  const cluster = new Nodes({ ...ONE, images: { hog: { uses: { cpu: 3 } } } });
+  const hog = (name: string, resources: object) => {
+    cluster.place({ containers: [{ name, image: 'hog:1', resources }] }, name);
+    cluster.for(2);
+    const { pods } = viewKubelet('', cluster.kubelet, cluster.world.at);
+    return pods.toSorted((a, b) => (a.id < b.id ? -1 : 1)).map(({ cpu }) => cpu.used);
+  };
+  expect(hog('a', { limits: { cpu: '400m' } })).toEqual([400]);
+  expect(hog('b', { requests: { cpu: '1' } })).toEqual([400, 3_000]);
+  expect(hog('c', { requests: { cpu: '2' } })).toEqual([400, 1_200, 2_400]);
+});
+
+test('a program that outgrows its memory limit is OOMKilled then, and one without a limit is not', () => {
+  const cluster = new Nodes({ ...ONE, images: { leak: { uses: { memory: '70Mi', grows: '10Mi' } } } });
+  const leak = { name: 'app', image: 'leak:1' };
+  cluster.place({ containers: [{ ...leak, resources: { limits: { memory: '100Mi' } } }] });
+  cluster.place({ containers: [leak] }, 'free');
+  cluster.for(8);
+  const end = cluster.container()?.lastState?.terminated;
+  expect(end).toMatchObject({ exitCode: 137, reason: 'OOMKilled' });
+  expect(parseTime(end?.finishedAt ?? '') - parseTime(end?.startedAt ?? '')).toBe(3_000_000);
+  expect(cluster.container('free')?.restartCount).toBe(0);
+});
+
+test('an answer takes the way there and back, and none comes from a zone that is off', () => {
+  const cluster = new Nodes({
+    ...ONE,
+    nodes: ['a1', 'b1', 'b2'].map((name) => ({ name, zone: name[0] })),
+    zones: { near: '300us', far: '7ms' },
+    images: { web: { asks: { label: 'app=cache' } } },
+  });
+  const metadata = { name: 'cache', labels: { app: 'cache' } };
+  cluster.create(PODS, { apiVersion: 'v1', kind: 'Pod', metadata, spec: { ...nginx, nodeName: 'b1' } });
+  for (const node of ['a1', 'b2']) cluster.place({ containers: [{ name: 'app', image: 'web:1' }] }, node, node);
+  const heardIn = (seconds: number) => {
+    const from = cluster.events.length;
+    cluster.for(seconds);
+    const notes = cluster.events.slice(from).flatMap((event) => event.notes);
+    return Object.fromEntries(
+      notes.filter(({ reason }) => reason === 'roundTrip').map(({ about, data }) => [about, data.millis]),
+    );
+  };
+  expect(heardIn(5)).toEqual({ a1: 14, b2: 0.6 });
+  cluster.act({ do: 'power', zone: 'b', to: 'off' });
+  expect(heardIn(3)).toEqual({});
+  cluster.act({ do: 'power', zone: 'b', to: 'on' });
+  expect(heardIn(6)).toEqual({ a1: 14, b2: 0.6 });
 });

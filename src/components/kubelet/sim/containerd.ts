@@ -3,7 +3,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
 import type { Pod } from '../../../kube/types';
 import type {
-  ContainerEnd,
+  Cgroup, ContainerEnd,
   KubeletSpec,
   Machine,
   Program,
@@ -68,6 +68,7 @@ interface Started {
   readonly name: string;
   readonly image: string;
   readonly program: Program;
+  readonly cgroup: Cgroup;
   readonly restarts: number;
   readonly now: Micros;
   /** Ids are drawn from it. */
@@ -77,8 +78,7 @@ interface Started {
 export function withContainer(machine: Machine, uid: string, started: Started): Machine {
   const pod = machine.pods.get(uid);
   if (pod === undefined) return machine;
-  const { name, image, program, restarts, now, stream } = started;
-  const { ends } = program;
+  const { name, image, program, cgroup, restarts, now, stream } = started;
   const container: RuntimeContainer = {
     id: digits(stream, machine.made),
     name,
@@ -86,13 +86,23 @@ export function withContainer(machine: Machine, uid: string, started: Started): 
     restarts,
     startedAt: now,
     program,
-    end: ends === null ? null : endOf(now + ends.after, ends.exitCode),
+    cgroup,
+    end: ownEnd(started),
   };
   // Of those that have ended the newest stays (--maximum-dead-containers-per-container).
   const last = newestOf(pod, name);
   const kept = pod.containers.filter((one) => one.name !== name || one === last);
   const next = { ...pod, containers: [...kept, container] };
   return { ...machine, pods: machine.pods.with(uid, next), made: machine.made + 1 };
+}
+
+/** A program ends by itself, unless the kernel has killed it before for more memory than its limit. */
+function ownEnd({ program: { ends, uses }, cgroup, now }: Started): ContainerEnd | null {
+  const own = ends === null ? null : endOf(now + ends.after, ends.exitCode);
+  const left = cgroup.bytes - uses.bytes;
+  if (cgroup.bytes === 0 || (left >= 0 && uses.grows === 0)) return own;
+  const at = now + (left < 0 ? 0 : Math.ceil((left / uses.grows) * 1_000_000));
+  return own !== null && own.at < at ? own : { at, exitCode: KILLED, reason: 'OOMKilled' };
 }
 
 function digits(stream: string, n: number): string {

@@ -6,6 +6,7 @@ import { note, processOf } from '../../../kube/daemon';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
 import type { KillContainerBody, KubeletState, PodWorker } from '../types';
+import { beginAsking, hearAsking } from './asking';
 import { watchConfigMaps } from './configMaps';
 import { booted, killing } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -39,6 +40,7 @@ export const kubeletProcess = processOf<KubeletState>({
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
     follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
     startNode(turn);
+    for (const uid of machine.pods.keys()) beginAsking(turn, uid);
   },
   hear,
   close: (turn) => {
@@ -56,7 +58,7 @@ function hear(turn: KubeletTurn): void {
     if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(turn);
   else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
-  else if (!tickNode(turn, body.type)) hearApi(turn);
+  else if (!tickNode(turn, body.type) && !hearAsking(turn)) hearApi(turn);
 }
 
 function hearApi(turn: KubeletTurn): void {

@@ -17,6 +17,8 @@ const SERVER: Program = {
   stops: SECOND,
   ports: [],
   isWebServer: false,
+  uses: { milliCpu: 0, bytes: 0, grows: 0 },
+  asks: null,
   files: [],
 };
 /** Images whose own program is a shell, which ends at once where nobody types, or a greeting. */
@@ -35,6 +37,8 @@ export function programOf(container: Container, known: ImageSpec | null): Progra
     isWebServer: PORTS[name] === 80,
     ...(known !== null && {
       answers: known.ready,
+      uses: known.uses,
+      asks: known.asks,
       ends: known.exits === null ? null : { after: known.after, exitCode: known.exits },
     }),
   };

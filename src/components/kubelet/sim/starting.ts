@@ -15,6 +15,8 @@ import {
   pullTime,
   USUAL_BYTES,
 } from './registry';
+import { beginAsking } from './asking';
+import { cgroupOf } from './usage';
 import { programOf } from './software';
 
 /** How a container comes to run: it may have to wait, its image may have to be pulled, then it is created and started. */
@@ -209,11 +211,13 @@ export function endStart(turn: KubeletTurn, uid: string): void {
     name,
     image: fullReference(image),
     program: programOf(container, knownImage(state.spec.images, image)),
+    cgroup: cgroupOf(container),
     restarts: last === null ? 0 : last.restarts + 1,
     now,
     stream: `${self}/container`,
   });
   setMachine(turn, started);
+  beginAsking(turn, uid);
   setReason(turn, uid, name, null);
   const isShort = isSince(state.release, 35);
   const said = isShort

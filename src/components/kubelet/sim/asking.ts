@@ -1,0 +1,99 @@
+import { keyOf } from '../../../kube/api';
+import { cached, follow } from '../../../kube/client/informer';
+import { note, wake } from '../../../kube/daemon';
+import type { Pod } from '../../../kube/types';
+import { isTrue } from '../../apiserver/objects';
+import type { Asking, PodMessage, RuntimePod } from '../types';
+import { isRunning } from './containerd';
+import { type KubeletTurn, runtimeOf, setRuntime } from './kubeletTurn';
+
+/**
+ * Pods that ask each other, by messages between their machines. The asking machine watches who is ready, as its
+ * kube-proxy would watch endpoints: so it goes on asking a dead pod until the API server knows better.
+ */
+
+interface AskBody {
+  readonly type: 'ASK_POD';
+  readonly uid: string;
+  /** How often it has asked before. */
+  readonly count: number;
+}
+
+function askingOf({ now }: KubeletTurn, pod: RuntimePod | null): Asking | null {
+  const asker = pod?.containers.find((one) => one.program.asks !== null && isRunning(one, now));
+  return asker?.program.asks ?? null;
+}
+
+function cacheName({ namespace }: RuntimePod, { label }: Asking): string {
+  return `peers/${namespace}/${label}`;
+}
+
+export function beginAsking(turn: KubeletTurn, uid: string): void {
+  const pod = runtimeOf(turn, uid);
+  const asks = askingOf(turn, pod);
+  if (pod === null || asks === null) return;
+  const { namespace } = pod;
+  const query = `labelSelector=${encodeURIComponent(asks.label)}`;
+  if (turn.state.connection.informers[cacheName(pod, asks)] === undefined)
+    follow(turn, cacheName(pod, asks), { apiVersion: 'v1', resource: 'pods', namespace, query });
+  askLater(turn, asks, { type: 'ASK_POD', uid, count: 0 });
+}
+
+function askLater(turn: KubeletTurn, { every }: Asking, body: AskBody): void {
+  wake(turn, `ask/${body.uid}`, every, body);
+}
+
+/** Returns whether the event was for this. */
+export function hearAsking(turn: KubeletTurn): boolean {
+  const { body } = turn.event;
+  if (body.type === 'ASK_POD') ask(turn, body as AskBody);
+  else if (body.type === 'PodQuestion') answer(turn, body as PodMessage);
+  else if (body.type === 'PodAnswer') measure(turn, body as PodMessage);
+  else return false;
+  return true;
+}
+
+function ask(turn: KubeletTurn, { type, uid, count }: AskBody): void {
+  const pod = runtimeOf(turn, uid);
+  const asks = askingOf(turn, pod);
+  if (pod === null || asks === null) return;
+  askLater(turn, asks, { type, uid, count: count + 1 });
+  const peers = [...cached<Pod>(turn.state, cacheName(pod, asks))].filter(
+    ({ metadata, spec, status }) =>
+      metadata.deletionTimestamp === undefined &&
+      isTrue(status?.conditions, 'Ready') &&
+      turn.state.neighbours.includes(spec.nodeName ?? ''),
+  );
+  const peer = peers[count % peers.length];
+  if (peer === undefined) return;
+  const body: PodMessage = {
+    type: 'PodQuestion',
+    pod: `${pod.namespace}/${pod.name}`,
+    uid,
+    peer: keyOf(peer),
+    peerUid: peer.metadata.uid,
+    askedAt: turn.now,
+  };
+  turn.effects.push({ kind: 'send', to: `kubelet/${peer.spec.nodeName}`, body });
+}
+
+function answer(turn: KubeletTurn, question: PodMessage): void {
+  const { now, event } = turn;
+  const isUp = runtimeOf(turn, question.peerUid)?.containers.some(
+    (one) =>
+      isRunning(one, now) &&
+      one.program.answers !== null &&
+      now >= one.startedAt + one.program.answers,
+  );
+  if (isUp)
+    turn.effects.push({ kind: 'send', to: event.from, body: { ...question, type: 'PodAnswer' } });
+}
+
+function measure(turn: KubeletTurn, { pod, uid, peer, askedAt }: PodMessage): void {
+  const runtime = runtimeOf(turn, uid);
+  if (runtime === null || askingOf(turn, runtime) === null) return;
+  const took = turn.now - askedAt;
+  const node = turn.event.from.slice('kubelet/'.length);
+  setRuntime(turn, { ...runtime, answer: { peer, node, took } });
+  note(turn, 'roundTrip', { pod, peer, millis: took / 1_000 });
+}
