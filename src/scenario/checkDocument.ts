@@ -30,8 +30,18 @@ export function check(scenario: Scenario): Finding[] {
     ...checkReferences(scenario),
     ...checkLesson(scenario),
     ...checkBranches(scenario),
+    ...checkChallenge(scenario),
     ...checkStage(scenario),
   ];
+}
+
+function checkChallenge({ closing, cluster, timeline }: Scenario): Finding[] {
+  const done = timeline.map(({ action }) => action);
+  return (closing?.deeds ?? []).flatMap(({ actions }, i) =>
+    actions.flatMap((action, j) =>
+      checkAction(action, knownIn(cluster, done), ['closing', 'deeds', i, 'actions', j]),
+    ),
+  );
 }
 
 /** Lanes and panels that this run has. */

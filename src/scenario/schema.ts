@@ -302,11 +302,34 @@ const lessonStep = v.pipe(
   ),
 );
 
+/** A bare action, as a link's user actions carry it. */
+export const action = v.variant(
+  'do',
+  VERBS.map(({ verb, fields }) => v.strictObject({ do: v.literal(verb), ...fields })),
+  `write one of ${VERBS.map(({ verb }) => verb).join(', ')}`,
+);
+
 const closing = v.strictObject({
   takeaway: bilingual,
   note: noteCode,
   card: bilingual,
   challenge: bilingual,
+  deeds: v.optional(
+    v.pipe(
+      v.array(
+        v.strictObject({
+          label: bilingual,
+          actions: v.pipe(
+            v.array(action),
+            v.minLength(1, 'a deed does something'),
+            v.maxLength(20),
+          ),
+        }),
+      ),
+      v.maxLength(4),
+    ),
+    [],
+  ),
   facts: v.optional(v.record(name, fact), {}),
 });
 
@@ -340,13 +363,6 @@ const entries = VERBS.map(({ verb, fields }) =>
     plus: v.optional(duration, '0s'),
     ...fields,
   }),
-);
-
-/** A bare action, as a link's user actions carry it. */
-export const action = v.variant(
-  'do',
-  VERBS.map(({ verb, fields }) => v.strictObject({ do: v.literal(verb), ...fields })),
-  `write one of ${VERBS.map(({ verb }) => verb).join(', ')}`,
 );
 
 /** What a ready-made branch does on top of the timeline. */

@@ -141,6 +141,8 @@ export interface Closing {
   readonly card: Bilingual;
   /** A challenge that opens Explore; may name facts. */
   readonly challenge: Bilingual;
+  /** Buttons beside it, for what would take a manifest to do. */
+  readonly deeds: readonly { readonly label: Bilingual; readonly actions: readonly Action[] }[];
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 

@@ -1,4 +1,5 @@
 import './end.css';
+import { obstacleToActing } from '../../store/acting';
 import { ownDeeds } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -9,6 +10,8 @@ import { Words } from './Sentence';
 export default function Challenge() {
   const lang = useOrreryState(({ view }) => view.lang);
   const task = useOrreryState(({ run }) => run?.input.scenario.closing?.challenge);
+  const deeds = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
+  const canAct = useOrreryState(obstacleToActing) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   const { session } = useOrrery();
   // A deed shows nothing until time goes on.
@@ -20,6 +23,17 @@ export default function Challenge() {
     <p className="challenge" role="status" lang={lang}>
       <strong>{texts[lang].tryIt}</strong>{' '}
       <Words segments={renderNarration(task[lang], facts, lang)} lang={lang} />
+      {deeds?.map(({ label, actions }) => (
+        <button
+          key={label.en}
+          type="button"
+          className="btn deed"
+          disabled={!canAct}
+          onClick={() => void session.act(actions).then(() => session.play())}
+        >
+          {label[lang]}
+        </button>
+      ))}
       <span className={isHeld ? 'go-on' : 'go-on unneeded'}>
         {texts[lang].paused}{' '}
         <button type="button" className="btn primary" onClick={() => session.play()}>

@@ -3,7 +3,15 @@ import type { Described, FlightWords, Seen } from '../contract';
 import { short } from '../explanation';
 import { describeApi, flightOfApi } from '../kubeTalk';
 import { cpuUse } from './sim/usage';
-import { type KubeletState, type KubeletView, type NodePodView, type PodMessage, type PodWorker, type RuntimePod, ZONE } from './types';
+import {
+  type KubeletState,
+  type KubeletView,
+  type NodePodView,
+  type PodMessage,
+  type PodWorker,
+  type RuntimePod,
+  ZONE,
+} from './types';
 
 /** What happens on nodes, in the words of the timeline: the kubelet's own Events, verbatim. */
 export const kubeletSeen: Seen = { kinds: ['kubelet'], describe, flight };
@@ -59,7 +67,12 @@ export function viewKubelet(id: string, state: KubeletState, at: number): Kubele
     isOff: machine.offSince !== null,
     zone: machine.boots === 0 ? '' : (spec.labels[ZONE] ?? ''),
     pods: [...machine.pods.values()].map((pod) => ({
-      ...viewPod(pod, workers.get(pod.uid) ?? null, machine.offSince ?? at, machine.offSince !== null),
+      ...viewPod(
+        pod,
+        workers.get(pod.uid) ?? null,
+        machine.offSince ?? at,
+        machine.offSince !== null,
+      ),
       cpu: cpuOf(pod),
       answer: pod.answer ?? null,
     })),

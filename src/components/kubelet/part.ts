@@ -2,14 +2,14 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import { connect } from '../../kube/client/apiClient';
 import { recorder } from '../../kube/client/recorder';
+import { milliValueOf } from '../../kube/quantity';
 import type { SimPart } from '../contract';
+import { requestsOf } from '../scheduler/sim/podRequests';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { viewKubelet } from './observe';
 import { newMachine } from './sim/containerd';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
-import { millisOf } from '../../kube/quantity';
-import { requestsOf } from '../scheduler/sim/podRequests';
 import { cpuUse, memoryUse, sumOf } from './sim/usage';
 import type { KubeletSpec, KubeletState, PodWorker } from './types';
 
@@ -51,7 +51,7 @@ function outcomeOf(state: KubeletState, at: number) {
     worker === undefined || worker.chart.value === 'terminated'
       ? 0
       : (requestsOf(worker.pod).requests.cpu ?? 0);
-  const capacity = millisOf(spec.capacity.cpu ?? '0');
+  const capacity = milliValueOf(spec.capacity.cpu);
   const used = sumOf(pods, (pod) => cpuOf(pod).used);
   const requested = sumOf([...workers.values()], requestOf);
   return {
@@ -71,7 +71,12 @@ function outcomeOf(state: KubeletState, at: number) {
   };
 }
 
-function stateOf(spec: KubeletSpec, kube: KubeSpec, seed: number, position: number): Omit<KubeletState, 'neighbours'> {
+function stateOf(
+  spec: KubeletSpec,
+  kube: KubeSpec,
+  seed: number,
+  position: number,
+): Omit<KubeletState, 'neighbours'> {
   const user = certificate(`system:node:${spec.name}`, 'system:nodes');
   return {
     status: 'stopped',

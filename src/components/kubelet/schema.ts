@@ -1,6 +1,6 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { millisOf, nanosOf, unitsOf } from '../../kube/quantity';
+import { milliValueOf, nanosOf, unitsOf } from '../../kube/quantity';
 import type { LinkSpec } from '../network/types';
 import { duration, integer, latency, name, span } from '../values';
 import { tableName, USUAL_BYTES } from './sim/registry';
@@ -52,7 +52,11 @@ const image = v.pipe(
       ready: ready === 'never' ? null : ready,
       exits,
       after,
-      uses: { milliCpu: millisOf(uses.cpu), bytes: unitsOf(uses.memory), grows: unitsOf(uses.grows) },
+      uses: {
+        milliCpu: milliValueOf(uses.cpu),
+        bytes: unitsOf(uses.memory),
+        grows: unitsOf(uses.grows),
+      },
       asks: asks ?? null,
     }),
   ),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { viewKubelet } from '../../../src/components/kubelet/observe';
-import { parseTime } from '../../../src/kube/time';
 import type { KubeletState } from '../../../src/components/kubelet/types';
+import { parseTime } from '../../../src/kube/time';
 import type { KubeEvent, Lease, Node, Pod } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
 
@@ -333,7 +333,10 @@ test('pods wait for their ConfigMap, which is watched as long as one of them is 
 });
 
 test('a node names the images that it came with, and a later one is unknown until it is switched on', () => {
-  const nodes = [{ name: 'node-a', images: ['model:1'] }, { name: 'node-b', later: true }];
+  const nodes = [
+    { name: 'node-a', images: ['model:1'] },
+    { name: 'node-b', later: true },
+  ];
   const cluster = new Nodes({ ...ONE, nodes, images: { model: { size: '3Gi' } } });
   const sizes = () =>
     cluster.stored<Node>('/registry/minions/').map(({ status }) => status.images?.[0]?.sizeBytes);
@@ -357,7 +360,10 @@ test('a program is throttled at its limit, and a crowded machine is shared by re
 });
 
 test('a program that outgrows its memory limit is OOMKilled then, and one without a limit is not', () => {
-  const cluster = new Nodes({ ...ONE, images: { leak: { uses: { memory: '70Mi', grows: '10Mi' } } } });
+  const cluster = new Nodes({
+    ...ONE,
+    images: { leak: { uses: { memory: '70Mi', grows: '10Mi' } } },
+  });
   const leak = { name: 'app', image: 'leak:1' };
   cluster.place({ containers: [{ ...leak, resources: { limits: { memory: '100Mi' } } }] });
   cluster.place({ containers: [leak] }, 'free');
@@ -376,14 +382,22 @@ test('an answer takes the way there and back, and none comes from a zone that is
     images: { web: { asks: { label: 'app=cache' } } },
   });
   const metadata = { name: 'cache', labels: { app: 'cache' } };
-  cluster.create(PODS, { apiVersion: 'v1', kind: 'Pod', metadata, spec: { ...nginx, nodeName: 'b1' } });
-  for (const node of ['a1', 'b2']) cluster.place({ containers: [{ name: 'app', image: 'web:1' }] }, node, node);
+  cluster.create(PODS, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata,
+    spec: { ...nginx, nodeName: 'b1' },
+  });
+  for (const node of ['a1', 'b2'])
+    cluster.place({ containers: [{ name: 'app', image: 'web:1' }] }, node, node);
   const heardIn = (seconds: number) => {
     const from = cluster.events.length;
     cluster.for(seconds);
     const notes = cluster.events.slice(from).flatMap((event) => event.notes);
     return Object.fromEntries(
-      notes.filter(({ reason }) => reason === 'roundTrip').map(({ about, data }) => [about, data.millis]),
+      notes
+        .filter(({ reason }) => reason === 'roundTrip')
+        .map(({ about, data }) => [about, data.millis]),
     );
   };
   expect(heardIn(5)).toEqual({ a1: 14, b2: 0.6 });

@@ -143,9 +143,7 @@ it('tells of every filter that refuses, and of a cordon once', async () => {
     podOf({ nodeSelector: { disk: 'ssd' } }),
   );
   expect((await why())?.told.slice(1)).toEqual(
-    ['cordoned', 'team=x', 'disk', 'cpu: wants 1500m'].map((part) =>
-      expect.stringContaining(part),
-    ),
+    ['cordoned', 'team=x', 'disk', 'cpu: wants 1500m'].map((part) => expect.stringContaining(part)),
   );
 });
 

@@ -82,7 +82,15 @@ describe('probes find', () => {
 });
 
 test('registries have every image but those that a scenario, the tag or the host rules out', () => {
-  const none = { bytes: 1, missing: true, ready: 0, exits: null, after: 0 };
+  const none = {
+    bytes: 1,
+    missing: true,
+    ready: 0,
+    exits: null,
+    after: 0,
+    uses: { milliCpu: 0, bytes: 0, grows: 0 },
+    asks: null,
+  };
   const table = { 'docker.io/library/shop': { ...none, missing: false }, 'docker.io/a/b:2': none };
   const error = (image: string) => pullErrorOf(image, knownImage(table, image));
   for (const image of ['nginx', 'nginx:1.27-alpine', 'shop:broken', 'a/b:1', 'localhost:5000/x'])

@@ -24,10 +24,14 @@ export default function KubeletCard({ id }: { id: string }) {
                   <EntityLink id={pod.id}>{short(pod.id)}</EntityLink> {pod.worker}
                   <span className="answer mono">{containersOf(pod)}</span>
                   {pod.cpu.wanted > 0 && (
-                    <span className="answer">{words.uses(pod.cpu.used / 1_000, pod.cpu.wanted / 1_000)}</span>
+                    <span className="answer">
+                      {words.uses(pod.cpu.used / 1_000, pod.cpu.wanted / 1_000)}
+                    </span>
                   )}
                   {pod.answer !== null && (
-                    <span className="answer">{words.heard(short(pod.answer.peer), printDuration(pod.answer.took))}</span>
+                    <span className="answer">
+                      {words.heard(short(pod.answer.peer), printDuration(pod.answer.took))}
+                    </span>
                   )}
                 </li>
               ))}
@@ -64,7 +68,8 @@ export const kubeletTexts = {
     off: 'The machine is off, and everything on it.',
     pods: 'Pods on the machine',
     noPods: 'None.',
-    uses: (used: number, wanted: number) => `uses ${used} CPU${used < wanted ? `, throttled from ${wanted}` : ''}`,
+    uses: (used: number, wanted: number) =>
+      `uses ${used} CPU${used < wanted ? `, throttled from ${wanted}` : ''}`,
     heard: (peer: string, took: string) => `the last answer of ${peer} took ${took}`,
     images: 'Images on its disk',
   },
@@ -73,7 +78,8 @@ export const kubeletTexts = {
     off: '머신이 꺼져서 그 위의 모든 것이 멈췄어요.',
     pods: '이 머신의 파드',
     noPods: '없어요.',
-    uses: (used: number, wanted: number) => `CPU ${used} 사용${used < wanted ? `, ${wanted}에서 스로틀링됨` : ''}`,
+    uses: (used: number, wanted: number) =>
+      `CPU ${used} 사용${used < wanted ? `, ${wanted}에서 스로틀링됨` : ''}`,
     heard: (peer: string, took: string) => `${peer}의 마지막 응답: ${took}`,
     images: '디스크에 있는 이미지',
   },

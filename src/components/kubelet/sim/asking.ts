@@ -58,7 +58,7 @@ function ask(turn: KubeletTurn, { type, uid, count }: AskBody): void {
   const asks = askingOf(turn, pod);
   if (pod === null || asks === null) return;
   askLater(turn, asks, { type, uid, count: count + 1 });
-  const peers = [...cached<Pod>(turn.state, cacheName(pod, asks))].filter(
+  const peers = cached<Pod>(turn.state, cacheName(pod, asks)).filter(
     ({ metadata, spec, status }) =>
       metadata.deletionTimestamp === undefined &&
       isTrue(status?.conditions, 'Ready') &&

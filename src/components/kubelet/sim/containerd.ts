@@ -3,7 +3,8 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
 import type { Pod } from '../../../kube/types';
 import type {
-  Cgroup, ContainerEnd,
+  Cgroup,
+  ContainerEnd,
   KubeletSpec,
   Machine,
   Program,

@@ -2,6 +2,7 @@ import type { Micros } from '../../../kernel/types';
 import { isEnabled, isSince } from '../../../kube/release';
 import type { Container, Pod } from '../../../kube/types';
 import type { Backoff, Round, Why } from '../types';
+import { beginAsking } from './asking';
 import { environmentError } from './configMaps';
 import { newestOf, withContainer } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -15,9 +16,8 @@ import {
   pullTime,
   USUAL_BYTES,
 } from './registry';
-import { beginAsking } from './asking';
-import { cgroupOf } from './usage';
 import { programOf } from './software';
+import { cgroupOf } from './usage';
 
 /** How a container comes to run: it may have to wait, its image may have to be pulled, then it is created and started. */
 

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../kernel/types';
-import { millisOf, unitsOf } from '../../../kube/quantity';
+import { milliValueOf, unitsOf } from '../../../kube/quantity';
 import type { Container } from '../../../kube/types';
 import type { Cgroup, CpuUse, KubeletState, Machine, RuntimeContainer, RuntimePod } from '../types';
 
@@ -9,11 +9,11 @@ import type { Cgroup, CpuUse, KubeletState, Machine, RuntimeContainer, RuntimePo
 const SHARES = { perCpu: 1_024, least: 2 };
 
 export function cgroupOf({ resources }: Container): Cgroup {
-  const shares = Math.floor((millisOf(resources?.requests?.cpu ?? '0') * SHARES.perCpu) / 1_000);
+  const shares = Math.floor((milliValueOf(resources?.requests?.cpu) * SHARES.perCpu) / 1_000);
   return {
     shares: Math.max(SHARES.least, shares),
-    milliCpu: millisOf(resources?.limits?.cpu ?? '0'),
-    bytes: unitsOf(resources?.limits?.memory ?? '0'),
+    milliCpu: milliValueOf(resources?.limits?.cpu),
+    bytes: unitsOf(resources?.limits?.memory),
   };
 }
 
@@ -29,7 +29,7 @@ export function cpuUse({ machine, spec }: KubeletState, now: Micros): (pod: Runt
   const all = [...machine.pods.values()]
     .flatMap((pod) => runningIn(machine, pod, now))
     .sort((a, b) => most(a) / a.cgroup.shares - most(b) / b.cgroup.shares);
-  let left = millisOf(spec.capacity.cpu ?? '0');
+  let left = milliValueOf(spec.capacity.cpu);
   let shares = sumOf(all, ({ cgroup }) => cgroup.shares);
   const given = new Map<RuntimeContainer, number>();
   for (const one of all) {
