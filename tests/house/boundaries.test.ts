@@ -24,7 +24,7 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
   ['player', /^src\/player\//, /^$/],
   ['store', /^src\/store\//, /^zustand\/vanilla$/],
   ['ui', /^src\/ui\//, /^(react|zustand|d3-.*|elkjs\/.*|pretendard\/.*|@fontsource-variable\/.*)$/],
-  ['page', /^src\/components\/[^/]+\/page\//, /^(react|yaml|d3-.*)$/],
+  ['page', /^src\/components\/[^/]+\/page\//, /^(react|@tanstack\/react-virtual|yaml|d3-.*)$/],
   ['app', /^src\/app\//, /./],
   [
     'cli',

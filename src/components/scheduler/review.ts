@@ -52,6 +52,7 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
     requests: requestsOf(pod).requests,
     gate: gateOf(profile, pod),
     refused,
+    narrowedBy: found.narrowedBy,
     filters: filters.map(({ plugin, isSkipped }) => ({ plugin, isSkipped })),
     nodes,
     tied,

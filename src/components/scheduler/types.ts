@@ -264,7 +264,8 @@ export interface Fragment {
 }
 
 /** A search with all that boards, figures and remedies need; plain data. */
-export interface Review extends Pick<Attempt, 'refused' | 'tied' | 'node' | 'preemption'> {
+export interface Review
+  extends Pick<Attempt, 'refused' | 'narrowedBy' | 'tied' | 'node' | 'preemption'> {
   readonly pod: Pod;
   readonly requests: Amounts;
   /** Why it is not tried at all; the rest says what would happen without that. */

@@ -1,0 +1,356 @@
+import { useMemo, useState } from 'react';
+import type { Lang } from '../../../store/view';
+import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../refusalWords';
+import { itemAt, type Row, type Sheet, sheetOf, type Verdict, verdictOf } from '../sheet';
+import type { NodeScore, Review } from '../types';
+import { counts, fragmentsOf, type Link, letterOf } from './FailedMessage';
+import { matrixTexts } from './matrixTexts';
+import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useLetters } from './NodeGrid';
+
+interface MatrixProps {
+  readonly review: Review | Sheet;
+  /** `useLink(review.wording)`; the same one as the message's. */
+  readonly link: Link;
+  readonly lang: Lang;
+  /** Pixels for rows; more of them are scrolled. */
+  readonly height?: number;
+  /** A plugin whose column and whose part of the scores are outlined. */
+  readonly outlined?: string;
+}
+
+const VERDICTS = ['passed', 'refused', 'wouldRefuse', 'notRun', 'skipped', 'unasked'] as const;
+
+/** Nodes × plugins: every verdict and every score of one search. It knows no store and no player. */
+export function Matrix({ review, link, lang, height = 420, outlined = '' }: MatrixProps) {
+  const words = matrixTexts[lang];
+  const sheet = useMemo(() => ('rows' in review ? review : sheetOf(review)), [review]);
+  const { ruler, em, width, isNarrow } = useLetters();
+  const [isRanked, setRanked] = useState(true);
+  const [wanted, setColumn] = useState(0);
+  const { names } = sheet;
+  // Among very many, those that a fragment counts would be out of sight.
+  const only = names.length > ROWS_AT_ONCE ? link.pressed : null;
+  const places = useMemo(() => {
+    const all = isRanked ? sheet.order.map((_, i) => i) : sheet.order;
+    return only === null ? all : all.filter((i) => counts(only, sheet.names[i] ?? ''));
+  }, [sheet, isRanked, only]);
+  const nameAt = (row: number | null) => names[places[row ?? -1] ?? -1] ?? '';
+  const rowAt = (row: number) => itemAt(sheet.rows, places[row] ?? -1);
+  const filters = sheet.filters
+    .map((filter, at) => ({ ...filter, at }))
+    .filter(({ isSkipped }) => !(isNarrow && isSkipped));
+  const best = itemAt(sheet.rows, 0)?.score ?? null;
+  const active = link.picked === '' ? -1 : places.indexOf(names.indexOf(link.picked));
+  const column = Math.min(wanted, filters.length + 1);
+  const hasZones = sheet.hasZones && width >= 58 * em;
+  const letters = Math.min(isNarrow ? 14 : 26, Math.max(8, sheet.longest)) + (hasZones ? 11 : 0);
+
+  function lineAt(index: number): Line {
+    const row = rowAt(index) as Row; // the grid asks for no others
+    const isLit = counts(link.lit, row.name);
+    const verdicts = filters.map(({ plugin, at }): Cell => {
+      const verdict = verdictOf(sheet, row, at);
+      return {
+        className: 'ng-verdict',
+        'aria-label': words.verdict[verdict],
+        'data-verdict': verdict,
+        'data-turned': row.turned.includes(plugin) || undefined,
+        'data-outlined': plugin === outlined || undefined,
+      };
+    });
+    const name = (
+      <>
+        <span title={row.name}>{row.name}</span>
+        {hasZones && <small>{row.zone}</small>}
+      </>
+    );
+    const result =
+      row.score === null ? (
+        <Outcome sheet={sheet} row={row} lang={lang} />
+      ) : (
+        <ScoreBar
+          score={row.score}
+          best={best?.total ?? 0}
+          outlined={outlined}
+          tie={isTied(sheet, row) ? words.tie : ''}
+        />
+      );
+    return {
+      'data-node': row.name,
+      'data-lit': isLit,
+      'data-chosen': row.name === sheet.node,
+      cells: [
+        { className: 'ng-name mono', children: name },
+        ...verdicts,
+        { className: 'ng-result', children: result },
+      ],
+    };
+  }
+
+  const head: Cell[] = [
+    { className: 'ng-name', children: words.node },
+    ...filters.map(({ plugin, isSkipped }) => ({
+      className: 'ng-plugin',
+      'data-skipped': isSkipped,
+      'data-outlined': plugin === outlined || undefined,
+      children: <span lang="en">{plugin}</span>,
+    })),
+    { className: 'ng-result', children: best === null ? words.reason : words.scores },
+  ];
+  const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
+  const picked = rowAt(active);
+  const isOfUse = (verdict: Verdict) =>
+    verdict === 'unasked' ? sheet.asked < names.length : verdict !== 'skipped' || !isNarrow;
+  return (
+    <div className="verdicts" data-narrow={isNarrow}>
+      {ruler}
+      <NodeGrid
+        label={words.caption(sheet.pod.metadata.name)}
+        className="ng-matrix"
+        head={head}
+        columns={`${letters * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
+        count={places.length}
+        lineAt={lineAt}
+        pitch={Math.round(em * (isNarrow ? 4 : 2.15))}
+        height={height}
+        cursor={active < 0 ? null : { row: active, column }}
+        onCursor={(cursor) => {
+          link.pick(nameAt(cursor?.row ?? null));
+          link.pointNode('');
+          if (only === null) link.press(null);
+          setColumn(cursor?.column ?? 0);
+        }}
+        onHover={(row) => link.pointNode(nameAt(row))}
+        reveal={link.lit === null ? -1 : places.findIndex((i) => counts(link.lit, names[i] ?? ''))}
+      />
+      <div className="ng-legend">
+        {VERDICTS.filter(isOfUse).map((verdict) => (
+          <span key={verdict}>
+            <i className="ng-verdict" data-verdict={verdict} />
+            {words.verdict[verdict]}
+          </span>
+        ))}
+        {(sheet.changes?.turned ?? 0) > 0 && (
+          <span>
+            <i className="ng-verdict" data-turned />
+            {words.turned}
+          </span>
+        )}
+        {only !== null && (
+          <button type="button" className="link" onClick={() => link.press(null)}>
+            {words.showAll(places.length, names.length)}
+          </button>
+        )}
+        <button type="button" className="link" onClick={() => setRanked(!isRanked)}>
+          {isRanked ? words.inOrder : words.bestFirst}
+        </button>
+      </div>
+      {best !== null && <ScoreLegend score={best} />}
+      <div className="ng-why" aria-live="polite">
+        {picked === undefined ? (
+          <p className="look">{words.hint}</p>
+        ) : (
+          <Why sheet={sheet} row={picked} at={filters[column - 1]?.at ?? null} lang={lang} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly sheet: Sheet;
+  readonly row: Row;
+  readonly lang: Lang;
+}
+
+function isTied({ tied }: Sheet, { name }: Row): boolean {
+  return tied.length > 1 && tied.includes(name);
+}
+
+/** Of a node without a score: the letters of the fragments that count it, and what was compared. */
+function Outcome({ sheet, row, lang }: RowProps) {
+  const words = matrixTexts[lang];
+  const refusal = sheet.refused ?? row.refusals[0];
+  const otherwise = row.wasAsked ? words.onlyOne : words.wouldFit;
+  return (
+    <>
+      {fragmentsOf(sheet.wording).map(
+        (one, i) =>
+          one.of === 'filter' &&
+          counts(one, row.name) && <i key={one.reason} data-letter={letterOf(i)} />,
+      )}
+      <span className="ng-said">
+        {refusal === undefined ? otherwise : sayRefusal(refusal, lang)}
+      </span>
+      {sheet.preemption?.node === row.name && <b>{words.nominated}</b>}
+    </>
+  );
+}
+
+/** `at`: the filter that is asked about; null = the node as a whole. */
+function Why({ sheet, row, at, lang }: RowProps & { readonly at: number | null }) {
+  const words = matrixTexts[lang];
+  if (at !== null)
+    return (
+      <p>
+        <b>
+          {row.name}, {sheet.filters[at]?.plugin}:
+        </b>{' '}
+        {sayCell({ sheet, row, lang }, at)}
+      </p>
+    );
+  const refusals = distinctRefusals(row.refusals).map(
+    (one) => `${sayRefusal(one, lang)} (${one.plugin}).`,
+  );
+  const sentences = [
+    ...(refusals.length > 0 ? refusals : [words.feasible]),
+    ...(row.wasAsked ? [] : [whyUnasked(sheet, lang)]),
+    ...(isTied(sheet, row) ? [words.drawn(sheet.tied.length)] : []),
+  ];
+  return (
+    <>
+      <p>
+        <b>{row.name}:</b> {sentences.join(' ')}
+      </p>
+      {row.score !== null && <ScoreTable score={row.score} lang={lang} />}
+    </>
+  );
+}
+
+export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
+  const words = matrixTexts[lang];
+  const plugin = sheet.filters[at]?.plugin ?? '';
+  const refusal = [...row.refusals, sheet.refused].find((one) => one?.plugin === plugin);
+  const against = refusal ? `${sayRefusal(refusal, lang)}.` : '';
+  const unheard = row.wasAsked
+    ? words.stopped(row.refusals[0]?.plugin ?? '')
+    : whyUnasked(sheet, lang);
+  const room = Object.entries(sheet.requests).map(([resource, request]) => {
+    const free = Math.max(0, (row.allocatable[resource] ?? 0) - (row.requested[resource] ?? 0));
+    const amounts = { request: printAmount(resource, request), free: printAmount(resource, free) };
+    return `${refusalTexts[lang].short({ resource, ...amounts })}.`;
+  });
+  const passes = [
+    words.passes[plugin] ?? words.noObjection,
+    ...(plugin === 'NodeResourcesFit' ? room : []),
+  ];
+  const sentences: Readonly<Record<Verdict, readonly string[]>> = {
+    passed: passes,
+    refused: [against, refusal?.code === 'Unschedulable' ? words.resolvable : words.unresolvable],
+    wouldRefuse: [unheard, words.wouldRefuse, against],
+    notRun: [unheard, words.wouldPass],
+    unasked: [unheard, words.wouldPass],
+    skipped: [words.skipped, words.skips[plugin] ?? words.nothingToCheck],
+  };
+  const turned = row.turned.includes(plugin)
+    ? [refusal ? words.passedBefore : words.refusedBefore]
+    : [];
+  return [...sentences[verdictOf(sheet, row, at)], ...turned].join(' ');
+}
+
+function whyUnasked(
+  { refused, narrowedBy, pod, node, asked, feasible }: Sheet,
+  lang: Lang,
+): string {
+  const words = matrixTexts[lang];
+  if (refused !== null) return words.podRefused(refused.plugin);
+  if (asked === 1 && node !== '' && node === pod.status?.nominatedNodeName)
+    return words.wentToNominated;
+  return narrowedBy.length > 0 ? words.narrowed(narrowedBy.join(', ')) : words.enough(feasible);
+}
+
+/** Several default plugins begin alike; any other goes by its first two letters. */
+const INITIALS: Readonly<Record<string, string>> = {
+  TaintToleration: 'T',
+  NodeAffinity: 'A',
+  NodeResourcesFit: 'F',
+  VolumeBinding: 'V',
+  PodTopologySpread: 'S',
+  InterPodAffinity: 'P',
+  NodeResourcesBalancedAllocation: 'B',
+  ImageLocality: 'I',
+};
+const initialOf = (plugin: string) => INITIALS[plugin] ?? plugin.slice(0, 2);
+
+interface ScoreBarProps {
+  readonly score: NodeScore;
+  /** The total that fills the width. */
+  readonly best: number;
+  readonly outlined?: string;
+  /** The word for a tie, where it is one. */
+  readonly tie: string;
+}
+
+export function ScoreBar({ score: { plugins, total }, best, outlined, tie }: ScoreBarProps) {
+  return (
+    <>
+      <span className="ng-bar" aria-hidden="true">
+        {plugins
+          .filter(({ score, weight }) => score * weight > 0)
+          .map(({ plugin, raw, score, weight }) => (
+            <span
+              key={plugin}
+              data-outlined={plugin === outlined || undefined}
+              style={{ width: `${(100 * score * weight) / best}%` }}
+              title={`${plugin}: ${raw} → ${score} × ${weight} = ${score * weight}`}
+            >
+              {`${initialOf(plugin)} ${score * weight}`}
+            </span>
+          ))}
+      </span>
+      <span className="ng-total">
+        <small>{tie}</small> {total}
+      </span>
+    </>
+  );
+}
+
+export function ScoreLegend({ score }: { readonly score: NodeScore }) {
+  return (
+    <div className="ng-legend" lang="en">
+      {score.plugins.map(({ plugin, weight }) => (
+        <span key={plugin}>
+          <b>{initialOf(plugin)}</b> {plugin} ×{weight}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+export function ScoreTable({ score, lang }: { readonly score: NodeScore; readonly lang: Lang }) {
+  const { steps, total } = matrixTexts[lang];
+  return (
+    <table className="ng-scores">
+      <thead>
+        <tr>
+          {steps.map((step) => (
+            <th key={step} scope="col">
+              {step}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {score.plugins.map(({ plugin, raw, score: normalized, weight }) => (
+          <tr key={plugin}>
+            <th scope="row" lang="en">
+              {plugin}
+            </th>
+            <td>{raw}</td>
+            <td>→ {normalized}</td>
+            <td>× {weight}</td>
+            <td>{normalized * weight}</td>
+          </tr>
+        ))}
+      </tbody>
+      <tfoot>
+        <tr>
+          <th scope="row" colSpan={4}>
+            {total}
+          </th>
+          <td>{score.total}</td>
+        </tr>
+      </tfoot>
+    </table>
+  );
+}

@@ -1,0 +1,109 @@
+import type { NodeReview, Review } from './types';
+
+/** A review as the matrix reads it: ranked, compared with the attempt before, and light to send. */
+export interface Sheet extends Omit<Review, 'nodes'> {
+  /** The winner, the other feasible ones by their totals, then whoever got furthest. */
+  readonly names: readonly string[];
+  /** In the order of `names`. */
+  readonly rows: Shelf<Row>;
+  /** Places in `names`, in the order in which the scheduler keeps its nodes. */
+  readonly order: Uint32Array;
+  readonly asked: number;
+  /** Of those that were asked. */
+  readonly feasible: number;
+  readonly hasZones: boolean;
+  /** Characters of the longest name. */
+  readonly longest: number;
+  /** Numbers of nodes, since the attempt before; null = there was none. */
+  readonly changes: Readonly<Record<'came' | 'went' | 'turned', number>> | null;
+}
+
+export interface Row extends Omit<NodeReview, 'labels'> {
+  readonly zone: string;
+  /** Filters that said the opposite in the attempt before. */
+  readonly turned: readonly string[];
+}
+
+export const ZONE = 'topology.kubernetes.io/zone';
+
+export function sheetOf({ nodes, ...review }: Review, before: Review | null = null): Sheet {
+  const earlier = new Map(before?.nodes.map((one) => [one.name, one]));
+  const plugins = review.filters.map(({ plugin }) => plugin);
+  const refuses = ({ refusals }: Pick<Row, 'refusals'>, plugin: string) =>
+    refusals.some((one) => one.plugin === plugin);
+  const rows = ranked({ ...review, nodes }).map(({ labels, ...node }): Row => {
+    const was = earlier.get(node.name);
+    const turned = was ? plugins.filter((one) => refuses(was, one) !== refuses(node, one)) : [];
+    return { ...node, zone: labels[ZONE] ?? '', turned };
+  });
+  const places = new Map(rows.map(({ name }, i) => [name, i]));
+  const count = (holds: (row: Row) => boolean) => rows.filter(holds).length;
+  const stayed = count(({ name }) => earlier.has(name));
+  return {
+    ...review,
+    names: [...places.keys()],
+    rows: shelve(rows),
+    order: Uint32Array.from(nodes, ({ name }) => places.get(name) ?? 0),
+    asked: count(({ wasAsked }) => wasAsked),
+    feasible: count(({ wasAsked, refusals }) => wasAsked && refusals.length === 0),
+    hasZones: rows.some(({ zone }) => zone !== ''),
+    longest: longestOf(rows),
+    changes: before && {
+      came: rows.length - stayed,
+      went: earlier.size - stayed,
+      turned: count(({ turned }) => turned.length > 0),
+    },
+  };
+}
+
+export function longestOf(nodes: readonly { readonly name: string }[]): number {
+  return nodes.reduce((most, { name }) => Math.max(most, name.length), 0);
+}
+
+export function ranked({ nodes, node, filters, preemption }: Review): readonly NodeReview[] {
+  const merit = ({ name, wasAsked, refusals: [first], score }: NodeReview) => {
+    if (name === node || name === preemption?.node) return Number.MAX_SAFE_INTEGER;
+    if (!wasAsked) return -1;
+    if (first === undefined) return filters.length + (score?.total ?? 0);
+    return filters.findIndex(({ plugin }) => plugin === first.plugin);
+  };
+  return nodes.toSorted((a, b) => merit(b) - merit(a) || (a.name < b.name ? -1 : 1));
+}
+
+/** `wouldRefuse`: the scheduler never heard it. `notRun`: an earlier filter had refused. */
+export type Verdict = 'passed' | 'refused' | 'wouldRefuse' | 'notRun' | 'skipped' | 'unasked';
+
+/** What the filter at `column` has said of a node. */
+export function verdictOf({ filters, refused }: Sheet, row: Row, column: number): Verdict {
+  const { plugin, isSkipped } = filters[column] ?? {};
+  const heard = (refused ?? (row.wasAsked ? row.refusals[0] : undefined))?.plugin;
+  if (plugin === heard) return 'refused';
+  if (row.refusals.some((one) => one.plugin === plugin)) return 'wouldRefuse';
+  if (isSkipped) return 'skipped';
+  if (!row.wasAsked) return 'unasked';
+  return filters.slice(0, column).some((one) => one.plugin === heard) ? 'notRun' : 'passed';
+}
+
+/**
+ * A long list on its way from the worker. The page would spend several frames on rebuilding thousands of objects of
+ * which it shows twenty; one text is only copied, and read where somebody looks.
+ */
+export interface Shelf<T> {
+  readonly text: string;
+  /** Where in the text each item ends. */
+  readonly ends: Uint32Array;
+  /** Never there: it keeps the type. */
+  readonly item?: T;
+}
+
+export function shelve<T>(items: readonly T[]): Shelf<T> {
+  const texts = items.map((item) => JSON.stringify(item));
+  const ends = new Uint32Array(texts.length);
+  for (const [i, { length }] of texts.entries()) ends[i] = (ends[i - 1] ?? 0) + length;
+  return { text: texts.join(''), ends };
+}
+
+export function itemAt<T>({ text, ends }: Shelf<T>, index: number): T | undefined {
+  const end = ends[index];
+  return end === undefined ? undefined : JSON.parse(text.slice(ends[index - 1] ?? 0, end));
+}
