@@ -272,7 +272,8 @@ export interface Fragment {
 }
 
 /** A search with all that boards, figures and remedies need; plain data. */
-export interface Review extends Pick<Attempt, 'refused' | 'tied' | 'node' | 'preemption'> {
+export interface Review
+  extends Pick<Attempt, 'refused' | 'narrowedBy' | 'tied' | 'node' | 'preemption'> {
   readonly pod: Pod;
   /** Of the profile that has judged it. */
   readonly schedulerName: string;
