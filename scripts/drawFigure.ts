@@ -39,8 +39,9 @@ export async function firstPictureOf(scenario: Scenario): Promise<Drawn | null> 
   const scene = await player.query('scene', { step: 0 });
   if (scene === null) return null;
   const shot = new Film(scene, 0).shot(Number.POSITIVE_INFINITY);
+  const ever = new Set(scenario.lesson.flatMap((step) => step.scene?.show ?? []));
   const draw = async (lang: Lang): Promise<Drawn[Lang]> => {
-    const props = { ...shown(shot, show), lang, titles: scenario.titles };
+    const props = { ...shown(shot, show), ever, lang, titles: scenario.titles };
     return inTurn(() => ({
       wide: markupOf(Figure, { ...props, ...placeOf('wide', figure), variant: 'study' }),
       narrow: markupOf(Figure, { ...props, ...placeOf('narrow', figure), variant: 'article' }),

@@ -450,9 +450,16 @@ export interface Answers {
   /** The newest event that a selection stands for; null = none, or the selection is nothing of its own. */
   eventOf?(moment: Moment, selection: string): EventId | null;
   /** What lessons draw besides the objects of a frame, by keys of its own: computed for the few instants of a scene. */
-  scenery?(moment: Moment): Iterable<readonly [string, object]>;
+  scenery?(moment: Moment, lesson: Staging): Iterable<readonly [string, object]>;
   /** The statechart that runs at an address; null = there is none. */
   actor?(moment: Moment, address: string): Actor | null;
+}
+
+/** The lesson that scenery is for. */
+interface Staging {
+  readonly figure: string;
+  /** Events delivered before its first scene. */
+  readonly since: number;
 }
 
 /** An actor that is a machine: where it is, and what the viewer may set off by hand. */

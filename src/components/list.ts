@@ -35,6 +35,7 @@ import { networkVerbs } from './network/verbs';
 import { fireOf, processVerbs } from './process';
 import { schedulerNames } from './scheduler/names';
 import { schedulerSeen } from './scheduler/observe';
+import type { PlacementView } from './scheduler/placement';
 import type { SchedulerView } from './scheduler/types';
 import { schedulerVerbs } from './scheduler/verbs';
 import type { ClusterSpec } from './spec';
@@ -259,7 +260,7 @@ export type Verb = Action['do'];
  * replaced, never changed, so identity tells what moved. Times are absolute virtual microseconds.
  * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network` NetworkView
  * · `lamp` LampView; of a laboratory `lab/<lane>` LaneView and `network`; in a lesson's scenes also
- * `revisions` RevisionsView and `lab/<lane>/<client>` ReaderView.
+ * `revisions` RevisionsView, `placement` PlacementView and `lab/<lane>/<client>` ReaderView.
  */
 export type ViewObject =
   | MemberView
@@ -274,6 +275,7 @@ export type ViewObject =
   | ObjectView
   | ApiServerView
   | SchedulerView
+  | PlacementView
   | ControllersView
   | KubeletView
   | KubectlView;

@@ -70,6 +70,8 @@ export interface Figure<Name extends string = string, Layer extends string = str
   readonly layers: readonly Layer[];
   /** Where the options of a question stand: right of the drawing, or in a row under it. A phone has them under it. */
   readonly asks: 'beside' | 'below';
+  /** Its things move from each moment of a scene to the next, and are given the time for that. */
+  readonly glides?: boolean;
   readonly load: () => Promise<{ readonly default: ComponentType<FigureProps> }>;
   /** What a lesson unfolds over the picture for whoever wants the numbers behind it; absent = the picture says them. */
   readonly numbers?: () => Promise<NumbersOf>;
@@ -94,6 +96,14 @@ export interface FigureProps {
   readonly room: Size & { readonly x: number; readonly y: number };
   readonly variant: Variant;
   readonly show: ReadonlySet<string>;
+  /** The layers of all steps together; absent = there are no others. */
+  readonly ever?: ReadonlySet<string>;
+  /** It is on its way from `instant`, with the layers that were `shown` there, to these objects; `share` is 0 to 1. */
+  readonly glide?: {
+    readonly shown: ReadonlySet<string>;
+    readonly objects: Objects;
+    readonly share: number;
+  } | null;
   /** Messages that have arrived in this step: each leaves a mark until the step ends. */
   readonly landed: readonly FlightView[];
   readonly lang: 'en' | 'ko';

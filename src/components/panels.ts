@@ -6,6 +6,7 @@ import { raft, revisions, ring, store } from './etcd/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
+import { placement } from './scheduler/page/panels';
 
 /**
  * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;
@@ -16,7 +17,7 @@ export const PANELS = [cluster, raft, network, laboratory, store, latency] as co
 export type PanelName = (typeof PANELS)[number]['name'];
 
 /** Every drawing that a lesson can be told on; its code is fetched with the lesson. */
-export const FIGURES = [ring, revisions, stores, map, replicas, rollout] as const;
+export const FIGURES = [ring, revisions, stores, map, replicas, rollout, placement] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];
 

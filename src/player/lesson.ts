@@ -237,7 +237,7 @@ function rightOf(history: History, branchOf: BranchOf, ask: Question, told: Told
       return option < 0 ? null : { kind: 'choice' as const, option };
     }
     case 'entity': {
-      const entity = entityOf(history, branchOf, ask.answer);
+      const entity = entityOf(history, branchOf, ask);
       return entity === '' ? null : { kind: 'entity' as const, entity };
     }
     case 'order': {
@@ -265,13 +265,18 @@ function rightOf(history: History, branchOf: BranchOf, ask: Question, told: Told
   }
 }
 
-/** An entity's id; '' = the run does not tell. A plain name is a member's. */
-function entityOf(stage: History, branchOf: BranchOf, spec: FactSpec): string {
+/** An entity's id; '' = the run does not tell. */
+function entityOf(
+  stage: History,
+  branchOf: BranchOf,
+  { answer: spec, among }: Extract<Question, { kind: 'entity' }>,
+): string {
   const history = branchOf(spec.branch) ?? stage;
   if ('memberOf' in spec) return endOf(history, spec.memberOf, 'to') ?? '';
   if ('senderOf' in spec) return endOf(history, spec.senderOf, 'from') ?? '';
   const value = resolveFact(stage, branchOf, spec);
   const name = value?.kind === 'text' ? value.value : '';
+  if (name !== '' && among !== 'member') return `${among}/${name}`;
   return name === '' || name.includes('/') ? name : memberId(name);
 }
 

@@ -24,6 +24,7 @@ const LABELLED = 900;
 const SHORTEST_FLIGHT = 250;
 const BETWEEN_LANDINGS = 250;
 const BETWEEN_MOMENTS = 500;
+const GLIDE = 900;
 const FOLDED = 600;
 const LAST_PICTURE = 800;
 const SHORTEST_SCENE = 2_000;
@@ -34,7 +35,7 @@ const SLOWEST = 1.35;
 export const LEAD = { sentence: 1_200, answer: 600 } as const;
 
 /** What of a scene takes time. */
-export interface Course extends Pick<Scene, 'flights' | 'clauses' | 'wait' | 'lasts'> {
+export interface Course extends Pick<Scene, 'flights' | 'clauses' | 'wait' | 'lasts' | 'glides'> {
   readonly points: readonly Pick<ScenePoint, 'at' | 'step'>[];
 }
 
@@ -100,7 +101,7 @@ interface Bound {
   readonly millis: number;
 }
 
-function boundsOf({ flights, clauses }: Course): Bound[] {
+function boundsOf({ flights, clauses, glides = [] }: Course): Bound[] {
   const landings = flights.filter(({ reached }) => reached === 1).sort((a, b) => a.end - b.end);
   const moments = [...new Set(clauses)].sort((a, b) => a - b);
   return [
@@ -111,6 +112,7 @@ function boundsOf({ flights, clauses }: Course): Bound[] {
         ? []
         : [{ from: before.end, to: landing.end, millis: BETWEEN_LANDINGS }];
     }),
+    ...glides.map((to) => ({ from: to - 1, to, millis: GLIDE })),
     ...moments.slice(1).map((to, i) => ({ from: moments[i] ?? 0, to, millis: BETWEEN_MOMENTS })),
   ];
 }
@@ -190,6 +192,12 @@ export interface Shot {
   /** Messages that have arrived in this step. */
   readonly landed: readonly FlightView[];
   readonly isOver: boolean;
+  /** The next point's objects and how much of the way to them is done; null = nothing glides. */
+  readonly glide: {
+    readonly objects: Shot['objects'];
+    readonly share: number;
+    readonly isFirst: boolean;
+  } | null;
 }
 
 /** Plays a scene: all objects at its points are there before the first picture. */
@@ -231,7 +239,19 @@ export class Film {
       landed,
       told: paced.isStill || isOver ? scene.clauses.length : this.toldBy(behind, millis),
       isOver,
+      glide: this.glideFrom(behind, millis, flying),
     };
+  }
+
+  private glideFrom(behind: number, millis: number, flying: readonly FlightView[]): Shot['glide'] {
+    const { scene, paced, worlds } = this;
+    if (!scene.glides?.includes(behind + 1)) return null;
+    const [from = 0, to = from] = paced.times.slice(behind);
+    // What ends a wait does not creep all through it.
+    const length = scene.wait === null ? to - from : GLIDE;
+    const objects = new Map(worlds[behind + 1]);
+    for (const flight of flying) objects.set(flight.id, flight);
+    return { objects, share: Math.max(0, 1 - (to - millis) / length), isFirst: behind === 0 };
   }
 
   /** Words are read in their order: what is true already waits for what stands before it. */

@@ -2,6 +2,7 @@ import type { Answers } from '../components/contract';
 import type { ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import { observe, pastFlight } from '../components/observe';
+import { figureOf } from '../components/panels';
 import type { FlightPattern, LessonStep, MomentRef } from '../scenario/types';
 import type { History } from './history';
 import { LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';
@@ -27,7 +28,7 @@ export function sceneOf(
   index: number,
   components: readonly Answers[],
 ): Scene | null {
-  const { lesson } = history.input.scenario;
+  const { lesson, figure } = history.input.scenario;
   const step = lesson[index];
   if (step === undefined || step.scene === null) return null;
   const to = resolveMoment(history, step.stop);
@@ -58,9 +59,13 @@ export function sceneOf(
     when === null ? null : resolveMoment(history, when),
   );
   const inside = moments.map((moment) => (moment === null ? from : clamped(moment, from, to)));
-  const { points, ...rest } = byPoints(from, to, flights, inside);
+  const passed = step.scene.through.flatMap((ref) => resolveMoment(history, ref) ?? []);
+  const stops = [...inside, ...passed.map((moment) => clamped(moment, from, to)), to];
+  const { points, clauses, ...rest } = byPoints(from, to, flights, stops);
   return {
     ...rest,
+    clauses: clauses.slice(0, inside.length),
+    ...(figureOf(figure ?? '')?.glides && { glides: clauses.filter((point) => point > 0) }),
     points: withObjects(history, points, components),
     moments: moments.map((moment) => moment?.at ?? null),
     wait: step.scene.wait,
@@ -201,6 +206,8 @@ function withObjects(
   points: readonly Instant[],
   components: readonly Answers[],
 ): ScenePoint[] {
+  const { lesson, figure } = history.input.scenario;
+  const staging = { figure: figure ?? '', since: beginningOf(history, lesson, 0)?.step ?? 0 };
   let before = new Map<string, ViewObject>();
   return points.map(({ at, step }) => {
     const world = history.worldAt(step);
@@ -208,7 +215,7 @@ function withObjects(
     for (const [key, { kind }] of seen) if (kind === 'flight') seen.delete(key);
     // The list has a kind of object for everything that a component shows.
     for (const { scenery } of components)
-      for (const [key, object] of scenery?.({ history, world, at, step }) ?? [])
+      for (const [key, object] of scenery?.({ history, world, at, step }, staging) ?? [])
         seen.set(key, object as ViewObject);
     const changed = changes(before, seen);
     before = seen;

@@ -146,6 +146,8 @@ export interface Scene {
   readonly wait: number | null;
   /** Microseconds on screen that everything takes together at least; null = as long as each thing needs. */
   readonly lasts: number | null;
+  /** Points that the picture glides to, each from the one before it; absent = its figure does not glide. */
+  readonly glides?: readonly number[];
 }
 export interface ScenePoint {
   readonly at: number;

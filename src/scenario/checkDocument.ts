@@ -345,6 +345,7 @@ function momentReferences(scenario: Scenario): Reference[] {
   scenario.lesson.forEach((step, i) => {
     addRef(step.stop, ['lesson', i, 'stop']);
     if (step.scene?.from != null) addRef(step.scene.from, ['lesson', i, 'from']);
+    for (const ref of step.scene?.through ?? []) addRef(ref, ['lesson', i, 'through']);
     step.scene?.clauses.forEach(({ when }, j) => {
       if (when !== null) addRef(when, ['lesson', i, 'clauses', j, 'when']);
     });

@@ -20,6 +20,15 @@ export function checkLesson(scenario: Scenario): Finding[] {
     ...(late(scenario.poster)
       ? [finding(['poster'], 'this is after the end of the run', 'choose an earlier moment')]
       : []),
+    ...(scenario.closing?.deeds ?? []).flatMap(({ at }, i) =>
+      at !== null && at >= until
+        ? finding(
+            ['closing', 'deeds', i, 'at'],
+            'the run is over by then',
+            'choose an earlier time',
+          )
+        : [],
+    ),
     ...lesson.flatMap((step, i): Finding[] => {
       const path = ['lesson', i];
       const found = late(step.stop)

@@ -51,9 +51,9 @@ type RawStep = RawDocument['lesson'][number];
 
 /** What is drawn stays until a step says otherwise; beside the panels the clauses are one sentence. */
 function stepOf(raw: RawStep, index: number, all: readonly RawStep[]): LessonStep {
-  const { clauses, show, fly, from, wait, lasts, answers, say, ask, ...rest } = raw;
+  const { clauses, show, fly, from, through, wait, lasts, answers, say, ask, ...rest } = raw;
   const shown = show ?? all.slice(0, index).findLast((step) => step.show !== null)?.show ?? [];
-  const scene = { clauses, show: shown, fly, from, wait, lasts, isAnswer: answers };
+  const scene = { clauses, show: shown, fly, from, through, wait, lasts, isAnswer: answers };
   return {
     ...rest,
     ask: ask === null ? null : { ...ask, explain: ask.explain ?? [] },

@@ -217,7 +217,16 @@ const question = v.variant(
         ),
       ),
     }),
-    v.strictObject({ kind: v.literal('entity'), ...asked, answer: fact }),
+    v.strictObject({
+      kind: v.literal('entity'),
+      ...asked,
+      answer: fact,
+      among: v.optional(
+        v.picklist(['member', 'node', 'pod', 'zone'], 'write member, node, pod or zone'),
+        'member',
+      ),
+      others: v.optional(v.record(v.string(), bilingual), {}),
+    }),
     v.strictObject({
       kind: v.literal('order'),
       ...asked,
@@ -287,6 +296,7 @@ const lessonStep = v.pipe(
     show: v.optional(v.nullable(v.array(v.string())), null),
     fly: v.optional(v.array(flight), []),
     from: v.optional(v.nullable(momentRef), null),
+    through: v.optional(v.pipe(v.array(momentRef), v.maxLength(6)), []),
     wait: v.optional(v.nullable(duration), null),
     lasts: v.optional(v.nullable(duration), null),
     answers: v.optional(v.boolean(), false),
@@ -308,30 +318,6 @@ export const action = v.variant(
   VERBS.map(({ verb, fields }) => v.strictObject({ do: v.literal(verb), ...fields })),
   `write one of ${VERBS.map(({ verb }) => verb).join(', ')}`,
 );
-
-const closing = v.strictObject({
-  takeaway: bilingual,
-  note: noteCode,
-  card: bilingual,
-  challenge: bilingual,
-  deeds: v.optional(
-    v.pipe(
-      v.array(
-        v.strictObject({
-          label: bilingual,
-          actions: v.pipe(
-            v.array(action),
-            v.minLength(1, 'a deed does something'),
-            v.maxLength(20),
-          ),
-        }),
-      ),
-      v.maxLength(4),
-    ),
-    [],
-  ),
-  facts: v.optional(v.record(name, fact), {}),
-});
 
 const expectation = v.pipe(
   v.strictObject({
@@ -364,6 +350,31 @@ const entries = VERBS.map(({ verb, fields }) =>
     ...fields,
   }),
 );
+
+const closing = v.strictObject({
+  takeaway: bilingual,
+  note: noteCode,
+  card: bilingual,
+  challenge: bilingual,
+  deeds: v.optional(
+    v.pipe(
+      v.array(
+        v.strictObject({
+          label: bilingual,
+          at: v.optional(v.nullable(duration), null),
+          actions: v.pipe(
+            v.array(action),
+            v.minLength(1, 'a deed does something'),
+            v.maxLength(20),
+          ),
+        }),
+      ),
+      v.maxLength(4),
+    ),
+    [],
+  ),
+  facts: v.optional(v.record(name, fact), {}),
+});
 
 /** What a ready-made branch does on top of the timeline. */
 const branchSpec = v.strictObject({

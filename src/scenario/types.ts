@@ -108,6 +108,8 @@ export interface SceneSpec {
   readonly fly: readonly FlightPattern[];
   /** Where it begins; null = where the step before has ended, and a first step is a still. */
   readonly from: MomentRef | null;
+  /** Moments that the picture shows on its way, though no clause waits for them. */
+  readonly through: readonly MomentRef[];
   /** So long the longest silence takes on screen, because it is the point; null = silence is folded. */
   readonly wait: Micros | null;
   /** So long everything that moves takes at least on screen; null = as long as each thing needs. */
@@ -141,8 +143,12 @@ export interface Closing {
   readonly card: Bilingual;
   /** A challenge that opens Explore; may name facts. */
   readonly challenge: Bilingual;
-  /** Buttons beside it, for what would take a manifest to do. */
-  readonly deeds: readonly { readonly label: Bilingual; readonly actions: readonly Action[] }[];
+  /** Buttons beside it, for what would take a manifest to do. `at`: the run goes there first; null = it is done now. */
+  readonly deeds: readonly {
+    readonly label: Bilingual;
+    readonly at: Micros | null;
+    readonly actions: readonly Action[];
+  }[];
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 
@@ -150,8 +156,14 @@ export interface Closing {
 export type Question = QuestionFrame &
   (
     | { readonly kind: 'choice'; readonly options: readonly ChoiceOption[] }
-    /** A member, picked on the stage. */
-    | { readonly kind: 'entity'; readonly answer: FactSpec }
+    /** A thing, picked on the stage. */
+    | {
+        readonly kind: 'entity';
+        readonly answer: FactSpec;
+        readonly among: 'member' | 'node' | 'pod' | 'zone';
+        /** Why not this one, by its name; for the rest there is `because`. */
+        readonly others: Readonly<Record<string, Bilingual>>;
+      }
     /** Right is the order in which the moments came. */
     | { readonly kind: 'order'; readonly options: readonly OrderOption[] }
     | {

@@ -28,7 +28,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Every node that refuses a pod says why.',
       ko: '파드를 거절하는 노드는 이유를 말해요.',
     },
-    lessons: [],
+    lessons: ['feasible'],
   },
   {
     name: { en: 'Which place is best?', ko: '어디가 가장 좋을까' },

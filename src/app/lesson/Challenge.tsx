@@ -1,4 +1,5 @@
 import './end.css';
+import type { Action } from '../../components/list';
 import { obstacleToActing } from '../../store/acting';
 import { ownDeeds } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
@@ -19,17 +20,25 @@ export default function Challenge() {
     (state) => state.playback.state === 'paused' && ownDeeds(state).length > 0,
   );
   if (task === undefined) return null;
+  async function attempt(at: number | null, actions: readonly Action[]): Promise<void> {
+    if (at !== null) {
+      session.step({ at });
+      await session.settled();
+    }
+    await session.act(actions);
+    session.play();
+  }
   return (
     <p className="challenge" role="status" lang={lang}>
       <strong>{texts[lang].tryIt}</strong>{' '}
       <Words segments={renderNarration(task[lang], facts, lang)} lang={lang} />
-      {deeds?.map(({ label, actions }) => (
+      {deeds?.map(({ label, at, actions }) => (
         <button
           key={label.en}
           type="button"
           className="btn deed"
-          disabled={!canAct}
-          onClick={() => void session.act(actions).then(() => session.play())}
+          disabled={!canAct && at === null}
+          onClick={() => void attempt(at, actions)}
         >
           {label[lang]}
         </button>

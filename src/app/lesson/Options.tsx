@@ -176,12 +176,11 @@ function optionsOf(
     }));
   const picked = guess?.kind === 'entity' ? [guess.entity] : [];
   const right = answer?.kind === 'entity' ? [answer.entity] : [];
-  return [...new Set([...right, ...picked])].map((entity) => ({
-    key: entity,
-    text: entity.slice(entity.indexOf('/') + 1),
-    guess: { kind: 'entity', entity },
-    because: ask.because?.[lang] ?? null,
-  }));
+  return [...new Set([...right, ...picked])].map((entity) => {
+    const text = entity.slice(entity.lastIndexOf('/') + 1);
+    const because = (ask.others[text] ?? ask.because)?.[lang] ?? null;
+    return { key: entity, text, guess: { kind: 'entity', entity }, because };
+  });
 }
 
 function isSame(one: Guess, other: Guess): boolean {

@@ -36,6 +36,7 @@ export function Picture(props: {
   const step = useScreen((screen) => screen.step);
   const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
   const show = useMemo(() => new Set(layers), [layers]);
+  const ever = useMemo(() => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])), [lesson]);
   const asked = useAsked();
   const isAsking = asked?.state === 'open';
   const onSelect = useCallback(
@@ -47,6 +48,9 @@ export function Picture(props: {
   );
   if (name === null || shot === null) return null;
   const Drawn = CODE[name];
+  const { glide } = shot;
+  // New layers come with the step's first movement.
+  const shown = glide?.isFirst ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
   return (
     <div
       className={`picture${isAsking ? ' asking' : ''}${small === null ? '' : ' small'}`}
@@ -62,6 +66,8 @@ export function Picture(props: {
         room={room}
         variant={variantOf(size.width, isProjector)}
         show={show}
+        ever={ever}
+        glide={glide === null || still ? null : { ...glide, shown }}
         landed={shot.landed}
         lang={lang}
         titles={titles}

@@ -54,7 +54,7 @@ function OpenQuestion({ asked: { index, ask } }: { asked: Asked }) {
       {ask.kind === 'choice' && (
         <ChoiceField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
       )}
-      {ask.kind === 'entity' && <EntityField onGuess={send} />}
+      {ask.kind === 'entity' && <EntityField among={ask.among} onGuess={send} />}
       {ask.kind === 'order' && (
         <OrderField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
       )}

@@ -8,6 +8,7 @@ import { membersIn, newestStore } from '../etcd/members';
 import { type Explanation, explanation, type Reason as ReasonOf } from '../explanation';
 import { lastNoted, lastTransition } from '../noted';
 import { DEFAULT_SCHEDULER } from './configuration';
+import { placementAt } from './placement';
 import { distinctRefusals, sayRefusal } from './refusalWords';
 import { reviewOf } from './review';
 import { schedulingChart } from './sim/cycleCharts';
@@ -60,8 +61,22 @@ export const answers = {
     }
     return null;
   },
+  scenery(moment, { figure, since }) {
+    if (figure !== 'placement') return [];
+    const epoch = schedulersIn(moment.world)[0]?.epoch ?? 0;
+    const known = reviews.get(moment.history) ?? new Map<number, Review | null>();
+    reviews.set(moment.history, known);
+    const kept = (event: number) => {
+      if (!known.has(event)) known.set(event, reviewAt(moment.history, event));
+      return known.get(event) ?? null;
+    };
+    return [[figure, placementAt(moment, { since, epoch, reviewAt: kept })]];
+  },
   actor: schedulingActor,
 } satisfies Answers;
+
+/** By the events that they ended in: every instant of a lesson shows them again, and each costs a way back in time. */
+const reviews = new WeakMap<Past, Map<number, Review | null>>();
 
 /** `default/web` of `pod/default/web`. */
 function keyIn(selection: string): string | null {

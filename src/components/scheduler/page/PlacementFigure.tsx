@@ -1,0 +1,35 @@
+import './placement.css';
+import { type PointerEvent, useState } from 'react';
+import { Drawing } from '../../../ui/Drawing';
+import type { FigureProps } from '../../panel';
+import { layoutPlacement } from './placementLayout';
+import { blend, drawPlacement } from './placementMarks';
+import { texts } from './placementWords';
+
+/** Pods and the nodes that they may or may not go to, as a lesson's picture. */
+export default function PlacementFigure(props: FigureProps) {
+  const { instant, size, room, show, ever = show, glide, lang, onSelect } = props;
+  const [pointed, setPointed] = useState<string | null>(null);
+  const input = { instant, room, show, ever, lang, selection: pointed ?? props.selection };
+  const from = layoutPlacement({ ...input, show: glide?.shown ?? show });
+  const to =
+    glide && layoutPlacement({ ...input, instant: { ...instant, objects: glide.objects } });
+  const marks = blend(from, to ?? from, glide?.share ?? 0);
+  // A part of the message shows its nodes as soon as one points at it.
+  function point({ target }: PointerEvent): void {
+    const part = target instanceof Element ? target.closest('[data-entity^="fragment-"]') : null;
+    setPointed(part?.getAttribute('data-entity') ?? null);
+  }
+  return (
+    <div className="placement" onPointerOver={point} onPointerLeave={() => setPointed(null)}>
+      <Drawing
+        className="placement-drawing"
+        caption={texts[lang].caption}
+        marks={{ ...size, marks }}
+        draw={drawPlacement}
+        scale={1}
+        onSelect={onSelect}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+import { figure } from '../../panel';
+
+/** Pods that look for a node, nodes that say why not, and the points of those that could. */
+export const placement = figure({
+  name: 'placement',
+  layers: [
+    'nodes',
+    'waiting',
+    'pods',
+    'needs',
+    'rules',
+    'field',
+    'labels',
+    'taints',
+    'soft',
+    'tolerations',
+    'priorities',
+    'asked',
+    'verdicts',
+    'message',
+    'totals',
+    'rope',
+    'room',
+    'image',
+    'pull',
+    'weights',
+    'sums',
+    'nomination',
+    'grace',
+    'countdown',
+    'later',
+    'kubectl',
+  ],
+  asks: 'below',
+  glides: true,
+  load: () => import('./PlacementFigure'),
+  numbers: async () => (await import('./placementWords')).numbersOf,
+});

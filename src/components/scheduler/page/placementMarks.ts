@@ -1,0 +1,142 @@
+import { select } from 'd3-selection';
+import { attrs, layer, say } from '../../../ui/svg';
+
+/**
+ * The placement figure is a flat list of marks, the lowest first. A layout knows one instant and no motion: marks that
+ * have the same key at two instants glide from one to the other, the rest come and go. CSS pixels.
+ */
+export interface Mark extends Area {
+  readonly key: string;
+  /** Classes of the style sheet. A `line` runs from its corner by its width and height. */
+  readonly look: string;
+  readonly layer: string;
+  /** What a click selects, and what the card then says; absent = the click goes to what lies under it. */
+  readonly is?: { readonly entity: string; readonly label: string };
+  readonly words?: readonly Word[];
+  /** The part of a glide, within 0 to 1, in which it comes or changes; absent = all of it. */
+  readonly span?: readonly [number, number];
+  /** It is seen only while it comes, on its way through these places. */
+  readonly via?: readonly Area[];
+  readonly opacity?: number;
+}
+export interface Area {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+/** Placed from the corner of its mark, by the middle of its line. */
+export interface Word {
+  readonly text: string;
+  readonly x: number;
+  readonly y: number;
+  readonly size: number;
+  /** Any of `mono`, `strong`, `quiet`, `middle`, `right`, `yes`, `no`. */
+  readonly look: string;
+}
+
+/** Rather too wide than too narrow; exact for machine text. */
+export function widthOf(text: string, size: number, look = ''): number {
+  const wide = text.match(/[가-힣]/g)?.length ?? 0;
+  return size * (wide * 0.9 + (text.length - wide) * (look.includes('mono') ? 0.6 : 0.51));
+}
+
+/** The first wording that has room, as large as it can be; none if there is no such one. */
+export function fitted(
+  texts: readonly string[],
+  sizes: readonly number[],
+  width: number,
+  place: Omit<Word, 'text' | 'size'>,
+): Word[] {
+  return texts
+    .flatMap((text) => sizes.map((size) => ({ ...place, text, size })))
+    .filter(({ text, size, look }) => text !== '' && widthOf(text, size, look) <= width)
+    .slice(0, 1);
+}
+
+/** Broken at spaces. */
+export function wrapped(text: string, size: number, width: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const fits = lines.length > 0 && widthOf(`${lines.at(-1)} ${word}`, size) <= width;
+    lines.push(fits ? `${lines.pop()} ${word}` : word);
+  }
+  return lines;
+}
+
+/** What goes is gone before what takes its place can be read. */
+const HANDOVER = 0.3;
+
+/** The picture at `share` of the way from one instant to the next. */
+export function blend(from: readonly Mark[], to: readonly Mark[], share: number): Mark[] {
+  if (share <= 0) return from.filter(({ via }) => via === undefined);
+  const before = new Map(from.map((mark) => [mark.key, mark]));
+  const within = ([start, end]: readonly [number, number]) =>
+    Math.min(1, Math.max(0, (share - start) / (end - start)));
+  const marks = to.flatMap((mark): Mark | [] => {
+    const old = before.get(mark.key);
+    if (mark.via !== undefined)
+      return old === undefined && share < 1
+        ? { ...mark, ...along([mark, ...mark.via], share) }
+        : [];
+    if (old === undefined) return { ...mark, opacity: within(mark.span ?? [HANDOVER, 1]) };
+    const isThere = share >= (mark.span?.[0] ?? 1);
+    return { ...(isThere ? mark : old), ...along([old, mark], share) };
+  });
+  const staying = new Set(to.map(({ key }) => key));
+  const going = from.filter(({ key, via }) => !staying.has(key) && via === undefined);
+  const fading = going.map((mark) => ({
+    ...mark,
+    opacity: 1 - within([0, mark.layer === 'pods' ? 1 : HANDOVER]),
+  }));
+  return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
+}
+
+/** It slows down at each place. */
+function along(places: readonly [Area, ...Area[]], share: number): Area {
+  const way = share * (places.length - 1);
+  const [from = places[0], to = from] = places.slice(Math.floor(way));
+  const part = way % 1;
+  const at = (side: keyof Area) =>
+    from[side] + (to[side] - from[side]) * part * part * (3 - 2 * part);
+  return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
+}
+
+export function drawPlacement(
+  svg: SVGSVGElement,
+  { marks }: { readonly marks: readonly Mark[] },
+): void {
+  const groups = layer(select(svg), 'marks')
+    .selectAll<SVGGElement, Mark>('g')
+    .data(marks, ({ key }) => key)
+    .join((enter) =>
+      enter.append('g').each(function furnish({ look, is }) {
+        const group = select(this).attr('tabindex', is === undefined ? null : -1);
+        group.append(look.startsWith('line') ? 'line' : 'rect').attr('class', 'body');
+      }),
+    )
+    .call(attrs, {
+      class: ({ look }) => look,
+      transform: ({ x, y }) => `translate(${x} ${y})`,
+      opacity: ({ opacity }) => opacity,
+      role: ({ is }) => is && 'button',
+      'data-entity': ({ is }) => is?.entity,
+      'data-layer': ({ layer: name }) => name,
+      'aria-label': ({ is }) => is?.label,
+    });
+  groups
+    .select('rect')
+    .call(attrs, { width: ({ width }) => width, height: ({ height }) => height, rx: 4 });
+  groups.select('line').call(attrs, { x2: ({ width }) => width, y2: ({ height }) => height });
+  groups
+    .selectAll<SVGTextElement, Word>('text')
+    .data(({ words = [] }) => words)
+    .join('text')
+    .call(attrs, {
+      class: ({ look }) => look.replaceAll(/\w+/g, 'is-$&'),
+      x: ({ x }) => x,
+      y: ({ y, size }) => y + size * 0.35,
+      'font-size': ({ size }) => size,
+    })
+    .call(say, ({ text }) => text);
+}
