@@ -1,9 +1,13 @@
+import { keyOf } from './api';
+import { selects } from './labelSelectors';
 import { unitsOf } from './quantity';
 import type {
   KubeObject,
   LabelSelector,
+  Labels,
   NodeSelectorTerm,
   ObjectReference,
+  Pod,
   ResourceList,
   Resources,
 } from './types';
@@ -108,4 +112,164 @@ export function defaultClassIn(classes: readonly KubeObject[]): string | undefin
 
 export function sizeAskedBy({ spec }: PersistentVolumeClaim): number {
   return unitsOf(spec.resources?.requests?.storage);
+}
+
+export function sizeOf({ spec }: PersistentVolume): number {
+  return unitsOf(spec.capacity?.storage);
+}
+
+/** Disks that Kubernetes once drove itself: their field in a volume, its id, their old name, who drives them now (csi-translation-lib). */
+export const MIGRATED = [
+  ['awsElasticBlockStore', 'volumeID', 'aws-ebs', 'ebs.csi.aws.com'],
+  ['gcePersistentDisk', 'pdName', 'gce-pd', 'pd.csi.storage.gke.io'],
+  ['azureDisk', 'diskURI', 'azure-disk', 'disk.csi.azure.com'],
+  ['azureFile', 'shareName', 'azure-file', 'file.csi.azure.com'],
+  ['cinder', 'volumeID', 'cinder', 'cinder.csi.openstack.org'],
+  ['portworxVolume', 'volumeID', 'portworx-volume', 'pxd.portworx.com'],
+  ['vsphereVolume', 'volumePath', 'vsphere-volume', 'csi.vsphere.vmware.com'],
+] as const;
+
+export function driverOf({ provisioner }: StorageClass): string {
+  return MIGRATED.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ?? provisioner;
+}
+
+/** By these annotations scheduler, binder and provisioner talk to each other (component-helpers storage/volume). */
+export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
+export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
+export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
+
+export function annotated<O extends KubeObject>(object: O, more: Labels): O {
+  const { metadata } = object;
+  return {
+    ...object,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...more } },
+  };
+}
+
+export const PROTECTIONS = {
+  PersistentVolume: 'kubernetes.io/pv-protection',
+  PersistentVolumeClaim: 'kubernetes.io/pvc-protection',
+};
+
+export function withProtection(
+  object: PersistentVolume | PersistentVolumeClaim,
+  isProtected: boolean,
+): KubeObject {
+  const { kind, metadata } = object;
+  const others = (metadata.finalizers ?? []).filter((one) => one !== PROTECTIONS[kind]);
+  const finalizers = isProtected ? [...others, PROTECTIONS[kind]] : others;
+  return { ...object, metadata: { ...metadata, finalizers } };
+}
+
+/** A volume of a pod that stands for a claim. */
+export interface ClaimUse {
+  /** Its name in the pod. */
+  readonly volume: string;
+  readonly name: string;
+  /** `NAMESPACE/NAME`. */
+  readonly key: string;
+  /** Of an ephemeral volume: what its claim is made of. */
+  readonly template?: { readonly metadata?: object; readonly spec?: PersistentVolumeClaim['spec'] };
+}
+interface PodVolume {
+  readonly name?: string;
+  readonly persistentVolumeClaim?: { readonly claimName: string };
+  readonly ephemeral?: { readonly volumeClaimTemplate?: ClaimUse['template'] };
+}
+
+export function claimsOf({ metadata, spec }: Pod): ClaimUse[] {
+  const uses: ClaimUse[] = [];
+  for (const one of spec.volumes ?? []) {
+    const { name: volume = '', persistentVolumeClaim, ephemeral } = one as PodVolume;
+    if (!persistentVolumeClaim && !ephemeral) continue;
+    const name = persistentVolumeClaim?.claimName ?? `${metadata.name}-${volume}`;
+    const own = ephemeral && { template: ephemeral.volumeClaimTemplate ?? {} };
+    uses.push({ volume, name, key: `${metadata.namespace ?? 'default'}/${name}`, ...own });
+  }
+  return uses;
+}
+
+/** The name of an ephemeral claim may be taken by somebody else's (component-helpers storage/ephemeral). */
+export function isMadeFor({ metadata }: PersistentVolumeClaim, pod: Pod): boolean {
+  return (metadata.ownerReferences ?? []).some(
+    ({ controller, uid }) => controller && uid === pod.metadata.uid,
+  );
+}
+
+export function notMadeFor(claim: PersistentVolumeClaim, pod: Pod): string {
+  return `PVC ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`;
+}
+
+/** It is bound to the claim, or reserved for one of that name (IsVolumeBoundToClaim). */
+export function isMeantFor(
+  { spec }: PersistentVolume,
+  { metadata }: PersistentVolumeClaim,
+): boolean {
+  const { name, namespace, uid } = spec.claimRef ?? {};
+  return (
+    name === metadata.name && namespace === metadata.namespace && (!uid || uid === metadata.uid)
+  );
+}
+
+/** The volume as it names its claim; the same object where it does already (GetBindVolumeToClaim). */
+export function withClaim(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): PersistentVolume {
+  const { namespace = '', name, uid, resourceVersion } = claim.metadata;
+  const wasMeant = isMeantFor(volume, claim);
+  if (wasMeant && volume.spec.claimRef?.uid === uid) return volume;
+  const claimRef = { kind: claim.kind, namespace, name, uid, apiVersion: 'v1', resourceVersion };
+  const named = { ...volume, spec: { ...volume.spec, claimRef } };
+  return wasMeant ? named : annotated(named, { [BOUND_BY_CONTROLLER]: 'yes' });
+}
+
+export function hasModes(volume: PersistentVolume, { spec }: PersistentVolumeClaim): boolean {
+  return (spec.accessModes ?? []).every((mode) => volume.spec.accessModes?.includes(mode));
+}
+
+export type Mismatch = 'deleting' | 'size' | 'class' | 'attributes' | 'volumeMode' | 'accessModes';
+
+/** The first thing in which a volume is not what a claim asks for. One that is meant for it is forgiven class and modes. */
+export function mismatchOf(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): Mismatch | null {
+  const [has, wants] = [volume.spec, claim.spec];
+  const isMeant = isMeantFor(volume, claim);
+  if (volume.metadata.deletionTimestamp !== undefined) return 'deleting';
+  if (sizeOf(volume) < sizeAskedBy(claim)) return 'size';
+  if (!isMeant && classOf(volume) !== classOf(claim)) return 'class';
+  if ((has.volumeAttributesClassName ?? '') !== (wants.volumeAttributesClassName ?? ''))
+    return 'attributes';
+  if ((has.volumeMode ?? 'Filesystem') !== (wants.volumeMode ?? 'Filesystem')) return 'volumeMode';
+  return isMeant || hasModes(volume, claim) ? null : 'accessModes';
+}
+
+export type Unfit = Mismatch | 'taken' | 'phase' | 'selector';
+
+/** Why a search for a claim passes a volume by. */
+export function unfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Unfit | null {
+  if (!isMeantFor(volume, claim)) {
+    if (volume.spec.claimRef !== undefined) return 'taken';
+    if (volume.status?.phase !== 'Available') return 'phase';
+    if (!selects(claim.spec.selector ?? {}, volume.metadata.labels)) return 'selector';
+  }
+  return mismatchOf(volume, claim);
+}
+
+/** The volume that is meant for a claim, and then no other; else the smallest that will do (FindMatchingVolume). */
+export function matchFor(
+  claim: PersistentVolumeClaim,
+  volumes: readonly PersistentVolume[],
+  isInReach: (volume: PersistentVolume) => boolean = () => true,
+): PersistentVolume | null {
+  let smallest: PersistentVolume | null = null;
+  for (const volume of volumes) {
+    if (isMeantFor(volume, claim) && unfitOf(volume, claim) === null)
+      return isInReach(volume) ? volume : null;
+    if (!isInReach(volume) || unfitOf(volume, claim) !== null) continue;
+    if (smallest === null || sizeOf(volume) < sizeOf(smallest)) smallest = volume;
+  }
+  return smallest;
 }

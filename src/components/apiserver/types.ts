@@ -177,6 +177,8 @@ export interface InFlight {
   readonly isCurrent: boolean;
   /** The namespace as etcd has it, where the cache did not know it; null = not asked for. */
   readonly namespace: { readonly found: KubeObject | null } | null;
+  /** Of an eviction: what the server has last answered itself about the pod's budget. */
+  readonly budget?: Reply;
   /** The revision that its answer must have seen; null = not known yet. */
   readonly revision: number | null;
   /** How often it was written in vain, because somebody else was quicker. */

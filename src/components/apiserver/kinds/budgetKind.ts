@@ -1,3 +1,4 @@
+import { UNCOUNTED } from '../../../kube/budgets';
 import type { PodDisruptionBudget as Budget } from '../../../kube/types';
 import { FINE, invalidValue, oneOf } from './causes';
 import { AGE, column, NAME } from './columns';
@@ -5,9 +6,6 @@ import { notMoreThanAll, shareCauses } from './deploymentKind';
 import { hasOtherSpec, kind, withField } from './kind';
 import { labelSelectorCauses } from './placementRules';
 import { filled } from './podDefaults';
-
-/** Until its controller has counted, it allows nothing. */
-const UNCOUNTED = { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 };
 
 /** pkg/apis/policy/validation. */
 export const budgetKind = kind({

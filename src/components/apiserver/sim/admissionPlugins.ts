@@ -2,9 +2,12 @@ import { drawInteger } from '../../../kernel/draw';
 import {
   defaultClassIn,
   namedClassOf,
+  type PersistentVolume,
   type PersistentVolumeClaim,
+  PROTECTIONS,
   type StorageClass,
   sizeAskedBy,
+  withProtection,
 } from '../../../kube/storage';
 import type {
   Container,
@@ -195,6 +198,15 @@ const defaultStorageClass: Plugin = {
   },
 };
 
+/** Volumes and claims go only when a controller has seen that nobody uses them (storageobjectinuseprotection). */
+const inUseProtection: Plugin = {
+  name: 'StorageObjectInUseProtection',
+  admits: (_turn, object) =>
+    object.kind in PROTECTIONS
+      ? withProtection(object as PersistentVolume | PersistentVolumeClaim, true)
+      : object,
+};
+
 /** Only a class can allow a claim to grow (plugin/pkg/admission/storage/persistentvolume/resize). */
 const claimResize: Plugin = {
   name: 'PersistentVolumeClaimResize',
@@ -258,6 +270,7 @@ const PLUGINS: readonly Plugin[] = [
   priority,
   defaultTolerationSeconds,
   defaultStorageClass,
+  inUseProtection,
   claimResize,
   runtimeClass,
 ];

@@ -20,6 +20,7 @@ import { conflict, forbidden } from './status';
 /** How objects end: at once, after a grace period, or when the last finalizer has gone (registry/rest/delete.go, store.go). */
 
 interface DeleteOptions {
+  readonly dryRun?: readonly string[];
   readonly gracePeriodSeconds?: number;
   readonly propagationPolicy?: string;
   readonly orphanDependents?: boolean;
@@ -35,6 +36,11 @@ function optionsOf({ request, info }: InFlight): DeleteOptions {
     ...(propagationPolicy !== undefined && { propagationPolicy }),
     ...(request.body as DeleteOptions | undefined),
   };
+}
+
+export function isDryRun(flight: InFlight): boolean {
+  const { query, verb } = flight.info;
+  return query.dryRun === 'All' || (verb === 'delete' && optionsOf(flight).dryRun?.[0] === 'All');
 }
 
 /** plugin/namespace/lifecycle, immortalNamespaces. */

@@ -10,6 +10,7 @@ import { admit } from './admissionPlugins';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn } from './etcd';
+import { FOR_BUDGET } from './eviction';
 import { checkOptions, negotiate } from './negotiation';
 import { describeObjects } from './openapi';
 import { page, read, registryKey } from './reading';
@@ -135,6 +136,11 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   });
   // What it has asked itself it does not send over the network.
   if (request.client === turn.self) {
+    if (request.id.endsWith(FOR_BUDGET)) {
+      const eviction = inFlight.find((one) => one.request.id + FOR_BUDGET === request.id);
+      if (eviction !== undefined) advance(turn, { ...eviction, budget: answer });
+      return;
+    }
     const collection = collectionDone(turn, flight);
     if (collection !== null) reply(turn, collection.flight, collection.reply);
     return;

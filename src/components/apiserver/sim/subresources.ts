@@ -1,4 +1,5 @@
 import { requirementsOf } from '../../../kube/labelSelectors';
+import type { PersistentVolume } from '../../../kube/storage';
 import { timestamp } from '../../../kube/time';
 import type {
   Condition,
@@ -93,6 +94,25 @@ export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): 
     ),
     metadata: kept,
   };
+}
+
+/** The server notes when a volume's phase has changed, unless its writer does (persistentvolume/strategy.go). */
+export function withPhaseTime(
+  turn: ServerTurn,
+  object: KubeObject,
+  before: KubeObject,
+): KubeObject {
+  if (object.kind !== 'PersistentVolume') return object;
+  const [{ status = {} }, { status: old = {} }] = [
+    object as PersistentVolume,
+    before as PersistentVolume,
+  ];
+  const { lastPhaseTransitionTime: given = old.lastPhaseTransitionTime } = status;
+  const isDue = status.phase !== old.phase && given === old.lastPhaseTransitionTime;
+  const time = isDue ? timestamp(turn.state.epoch, turn.now) : given;
+  return time === undefined
+    ? object
+    : withField(object, 'status', { ...status, lastPhaseTransitionTime: time });
 }
 
 interface Binding {

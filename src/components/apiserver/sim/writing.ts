@@ -8,8 +8,9 @@ import { metadataCauses } from '../kinds/metadataRules';
 import type { InFlight, Reply, Verdict } from '../types';
 import { admitted, drawBelow, drawName, namespaceOf } from './admissionPlugins';
 import { decodeAs } from './decoding';
-import { deleteCollection, ending, isOver } from './deleting';
+import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
+import { askBudget } from './eviction';
 import { leaseFor } from './housekeeping';
 import { contentTypeOf } from './negotiation';
 import { isFields, jsonPatched, mergePatched, strategicPatched } from './patching';
@@ -27,7 +28,7 @@ import {
   success,
   unknownError,
 } from './status';
-import { bound, SCALE, scaled, scaleOf, withStatus } from './subresources';
+import { bound, SCALE, scaled, scaleOf, withPhaseTime, withStatus } from './subresources';
 
 /** Creates and changes objects: each is one transaction of etcd, repeated where somebody else was quicker. */
 
@@ -221,6 +222,8 @@ function drawUid(turn: ServerTurn): string {
 function change(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject): Verdict {
   const { info } = flight;
   if (info.verb === 'delete') {
+    const held = info.subresource === 'eviction' ? askBudget(turn, flight, before as Pod) : null;
+    if (held !== null) return held;
     const ended = ending(turn, flight, kind, before);
     return isStatus(ended)
       ? refuse(ended)
@@ -233,7 +236,7 @@ function change(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObje
   const stale = versionRefusal(kind, flight, wanted, before);
   if (stale !== null) return refuse(stale);
   const asked = { ...wanted, metadata: metadataOf(wanted.metadata, before.metadata) };
-  const object = endpointOf(flight, kind, asked, before);
+  const object = endpointOf(turn, flight, kind, asked, before);
   const isRenewed = info.subresource !== 'status' && info.subresource !== 'binding';
   const { generation = 0 } = before.metadata;
   const counted =
@@ -245,6 +248,7 @@ function change(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObje
 
 /** What of a change its endpoint may write. */
 function endpointOf(
+  turn: ServerTurn,
   { info }: InFlight,
   kind: Kind,
   asked: KubeObject,
@@ -252,7 +256,7 @@ function endpointOf(
 ): KubeObject {
   switch (info.subresource) {
     case 'status':
-      return withStatus(kind, asked, before);
+      return withPhaseTime(turn, withStatus(kind, asked, before), before);
     case 'binding':
     case 'scale':
       return asked;
@@ -389,9 +393,7 @@ export function store(turn: ServerTurn, flight: InFlight): Verdict {
   // Nothing to change: nothing is written, and no revision is spent.
   if (!isNew && object !== null && isSameJson(object, existing) && !isOver(object))
     return { event: 'ANSWERED', reply: { code: 200, body: answerOf(flight, existing) } };
-  const options = request.body as { readonly dryRun?: readonly string[] } | undefined;
-  if (info.query.dryRun === 'All' || (info.verb === 'delete' && options?.dryRun?.[0] === 'All'))
-    return { event: 'ANSWERED', reply: told(flight, object ?? existing) };
+  if (isDryRun(flight)) return { event: 'ANSWERED', reply: told(flight, object ?? existing) };
   const lease = kind.kind === 'Event' && object !== null ? leaseFor(turn) : 0;
   if (lease === null) return WAITS;
   const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};

@@ -35,12 +35,22 @@ const REMEMBERED = 500;
 const FOREGROUND = 'foregroundDeletion';
 const ORPHAN = 'orphan';
 
+/** Owners that lie in no namespace. */
+const OF_CLUSTER: Readonly<Record<string, Cache>> = {
+  Node: 'nodes',
+  PersistentVolume: 'persistentvolumes',
+  StorageClass: 'storageclasses',
+  CSINode: 'csinodes',
+  PriorityClass: 'priorityclasses',
+};
 /** Owners that can be asked for, by their kinds. */
 const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
-  Node: 'nodes',
+  PodDisruptionBudget: 'poddisruptionbudgets',
+  PersistentVolumeClaim: 'persistentvolumeclaims',
+  ...OF_CLUSTER,
 };
 
 function owners({ metadata }: KubeObject): readonly OwnerReference[] {
@@ -98,13 +108,15 @@ function objectOf({ caches }: Pick<Desk, 'caches'>, key: string): KubeObject | n
 function isThere(desk: Desk<Graph>, object: KubeObject, owner: OwnerReference): boolean {
   const cache = OWNERS[owner.kind];
   if (cache === undefined) return true;
-  const found = known(desk.caches, cache, ownerKey(cache, object, owner));
+  // What lies in no namespace cannot say where its owner would be, and is never collected.
+  if (object.metadata.namespace === undefined && !(owner.kind in OF_CLUSTER)) return true;
+  const found = known(desk.caches, cache, ownerKey(object, owner));
   return found?.metadata.uid === owner.uid && !isGoing(found, FOREGROUND);
 }
 
 /** Owners live in the same namespace, or in none. */
-function ownerKey(cache: Cache, { metadata }: KubeObject, { name }: OwnerReference): string {
-  return cache === 'nodes' ? name : `${metadata.namespace}/${name}`;
+function ownerKey({ metadata }: KubeObject, { kind, name }: OwnerReference): string {
+  return kind in OF_CLUSTER ? name : `${metadata.namespace}/${name}`;
 }
 
 function* sync(job: Job<Graph>): Sync {
@@ -201,7 +213,7 @@ function* stateOf(
   if (job.memory.absent.includes(owner.uid)) return 'absent';
   if (isThere(job, object, owner)) return 'solid';
   const cache = OWNERS[owner.kind] as Cache; // others are there
-  const answer = yield* ask(getting(cache, ownerKey(cache, object, owner)));
+  const answer = yield* ask(getting(cache, ownerKey(object, owner)));
   const found = answer.code === 404 ? null : yield* must<KubeObject>(answer);
   if (found?.metadata.uid === owner.uid) return isGoing(found, FOREGROUND) ? 'waiting' : 'solid';
   job.remember((graph) => withAbsent(graph, owner.uid));

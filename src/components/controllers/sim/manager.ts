@@ -14,11 +14,15 @@ import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
 import { deploymentController } from './deployment';
+import { disruptionController } from './disruption';
+import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector } from './garbagecollector';
 import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
+import { volumeBinder } from './persistentvolume';
 import { podGarbageCollector } from './podgc';
+import { claimProtection, volumeProtection } from './protection';
 import { replicaSetController } from './replicaset';
 import {
   begin,
@@ -45,6 +49,11 @@ const CONTROLLERS: readonly Controller[] = [
   garbageCollector,
   podGarbageCollector,
   namespaceController,
+  disruptionController,
+  volumeBinder,
+  claimProtection,
+  volumeProtection,
+  ephemeralVolumeController,
 ];
 
 type ManagerTurn = Turn<ControllersState>;
@@ -97,9 +106,13 @@ function controllerFor(body: Body): Controller {
   return found;
 }
 
+function cachesOf({ hears, reads = [] }: Controller): Cache[] {
+  return [...Object.keys(hears), ...reads] as Cache[];
+}
+
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(turn: ManagerTurn): void {
-  const followed = new Set(CONTROLLERS.flatMap(({ hears }) => Object.keys(hears) as Cache[]));
+  const followed = new Set(CONTROLLERS.flatMap(cachesOf));
   const controllers = CONTROLLERS.map(({ name, workers, memory, limiter, period }) => {
     const idle = Array.from({ length: workers }, () => IDLE);
     const queue = period === undefined ? workQueue(limiter) : add(workQueue(limiter), ROUND);
@@ -152,10 +165,11 @@ function ripenQueue(turn: ManagerTurn, { name }: Controller): void {
 
 /** Workers begin when all caches of their controller are filled (WaitForNamedCacheSync). */
 function attend(turn: ManagerTurn, controller: Controller): void {
-  const { name, hears } = controller;
+  const { name } = controller;
   if (turn.state.controllers[name] === undefined) return;
   const { informers } = turn.state.connection;
-  if (Object.keys(hears).every((cache) => informers[cache]?.hasSynced === true))
+  const hasWork = stateOf(turn, name).queue.waiting.length > 0;
+  if (hasWork && cachesOf(controller).every((cache) => informers[cache]?.hasSynced === true))
     occupy(turn, controller);
   const { queue, alarm } = stateOf(turn, name);
   const next = queue.delayed[0]?.at ?? 0;

@@ -3,6 +3,7 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
   Deployment,
   KubeObject,
@@ -12,6 +13,7 @@ import type {
   Node,
   OwnerReference,
   Pod,
+  PodDisruptionBudget,
   ReplicaSet,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
@@ -27,6 +29,12 @@ interface Kinds {
   readonly nodes: Node;
   readonly leases: Lease;
   readonly namespaces: Namespace;
+  readonly poddisruptionbudgets: PodDisruptionBudget;
+  readonly persistentvolumes: PersistentVolume;
+  readonly persistentvolumeclaims: PersistentVolumeClaim;
+  readonly storageclasses: StorageClass;
+  readonly csinodes: KubeObject;
+  readonly priorityclasses: KubeObject;
 }
 export type Cache = keyof Kinds;
 export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
@@ -40,6 +48,12 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
     namespace: 'kube-node-lease',
   },
   namespaces: { apiVersion: 'v1', resource: 'namespaces' },
+  poddisruptionbudgets: { apiVersion: 'policy/v1', resource: 'poddisruptionbudgets' },
+  persistentvolumes: { apiVersion: 'v1', resource: 'persistentvolumes' },
+  persistentvolumeclaims: { apiVersion: 'v1', resource: 'persistentvolumeclaims' },
+  storageclasses: { apiVersion: 'storage.k8s.io/v1', resource: 'storageclasses' },
+  csinodes: { apiVersion: 'storage.k8s.io/v1', resource: 'csinodes' },
+  priorityclasses: { apiVersion: 'scheduling.k8s.io/v1', resource: 'priorityclasses' },
 };
 
 /** By `keyOf`; null = the cache does not know it. */

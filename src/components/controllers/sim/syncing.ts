@@ -54,6 +54,8 @@ export interface Controller<M = unknown> {
   readonly memory: M;
   /** What it does about a change, by the names of the caches that it follows. */
   readonly hears: Readonly<Record<string, (change: Change<never>, desk: Desk<M>) => void>>;
+  /** Caches that it only looks into. */
+  readonly reads?: readonly string[];
   sync(job: Job<M>): Sync;
 }
 

@@ -29,7 +29,7 @@ interface ApiCase extends Step {
 }
 
 /** Files whose rules are modelled. */
-const TOPICS = new Set(['admission', 'crud', 'defaulting', 'list', 'validation']);
+const TOPICS = new Set(['admission', 'crud', 'defaulting', 'eviction', 'list', 'validation']);
 
 /** Asks a simulated API server what a real one was asked. */
 export function apiserverDriver(file: unknown): Driver | undefined {
@@ -139,4 +139,4 @@ function missingIn({ body }: Asked): string {
   return isOther ? '' : kind;
 }
 /** Bodies that are no stored objects. */
-const OTHERS = new Set(['Binding', 'DeleteOptions', 'Scale']);
+const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale']);

@@ -31,6 +31,7 @@ import {
   wantedTaints,
   zoneState,
 } from '../../../../src/components/controllers/sim/nodelifecycle';
+import { bestMatch } from '../../../../src/components/controllers/sim/persistentvolume';
 import { surplus } from '../../../../src/components/controllers/sim/podgc';
 import {
   deletionSeen,
@@ -63,6 +64,7 @@ import {
   take,
   workQueue,
 } from '../../../../src/kube/client/workqueue';
+import { hasModes } from '../../../../src/kube/storage';
 import { parseTime } from '../../../../src/kube/time';
 import type {
   Condition,
@@ -388,8 +390,29 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
   comparePodsForDeletion: ({ a, b, now }) => compareForDeletion(a, b, clockAt(now)).order,
   filterActivePods: ({ pods }) =>
     (pods as Pod[]).filter(isActive).map(({ metadata }) => metadata.name),
+  bestMatch: ({ volumes, claim }) =>
+    bestMatch(claimOf(claim), volumes.map(volumeOf))?.metadata.name ?? null,
+  accessModesSatisfied: ({ volume, claim }) =>
+    hasModes(volumeOf({ accessModes: volume }), claimOf({ accessModes: claim })),
   expectations: ({ ttl, ops }) => expectationsOf(micros(ttl), ops),
 };
+
+function volumeOf({ name, labels, capacity, claimUID, class: storageClassName, ...spec }: In): In {
+  const claimRef = claimUID ? { name: 'another', uid: claimUID } : undefined;
+  return {
+    metadata: { name, labels },
+    spec: { ...spec, storageClassName, claimRef, capacity: { storage: capacity } },
+    status: { phase: claimUID ? 'Bound' : 'Available' },
+  };
+}
+
+function claimOf({ storage, matchLabels, class: storageClassName, ...spec }: In): In {
+  const selector = { matchLabels: matchLabels ?? {} };
+  return {
+    metadata: { name: 'claim' },
+    spec: { ...spec, storageClassName, selector, resources: { requests: { storage } } },
+  };
+}
 
 function withUid(pod: Pod): Pod {
   return { ...pod, metadata: { ...pod.metadata, uid: pod.metadata.name } };

@@ -50,6 +50,7 @@ interface ExpectedObject {
   readonly kind?: string;
   readonly match?: { readonly ownerName?: string; readonly image?: string };
   readonly has?: object;
+  readonly is?: object;
   readonly lacksTaint?: object;
   readonly lacks?: readonly string[];
 }
@@ -69,6 +70,10 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   namespace: ['namespace-controller'],
   // They were one until 1.29, and cases ask what becomes of the pods.
   'node-lifecycle': ['node-lifecycle-controller', 'taint-eviction-controller'],
+  disruption: ['disruption-controller'],
+  persistentvolume: ['persistentvolume-binder-controller'],
+  'pv-protection': ['persistentvolume-protection-controller'],
+  'pvc-protection': ['persistentvolumeclaim-protection-controller'],
   podgc: ['pod-garbage-collector-controller'],
   replicaset: ['replicaset-controller'],
   'taint-eviction': ['taint-eviction-controller'],
@@ -283,7 +288,7 @@ function traceOf(happened: readonly Happening[], old: ReplicaSet): object[] {
 }
 
 function judgeObject(room: Room, expected: ExpectedObject): CaseFailure | null {
-  const { ref, kind = '', match = {}, has = {}, lacks = [], lacksTaint } = expected;
+  const { ref, kind = '', match = {}, has = {}, is, lacks = [], lacksTaint } = expected;
   const found =
     ref === undefined
       ? room.objects(kind).filter((object) => isMatch(object, match))
@@ -291,12 +296,28 @@ function judgeObject(room: Room, expected: ExpectedObject): CaseFailure | null {
   const isRight = found.some(
     (object) =>
       holds(has, object, '') &&
+      (is === undefined || essenceOf(is) === essenceOf(object)) &&
       (lacksTaint === undefined || !holds({ spec: { taints: [lacksTaint] } }, object, '')) &&
       lacks.every((path) => at(object, path.split('.')) === undefined),
   );
   const message = `${ref ?? kind} among ${found.map(refOf).join(', ')}`;
-  return isRight ? null : { message, expected: { has, lacks, lacksTaint }, actual: found };
+  return isRight ? null : { message, expected: { has, is, lacks, lacksTaint }, actual: found };
 }
+
+/** What `is` compares: all but versions, times and defaults. */
+function essenceOf(object: object): string {
+  const { metadata, spec, status } = object as Partial<Pod>;
+  const { annotations = {}, finalizers = [] } = metadata ?? {};
+  const text = JSON.stringify({ annotations, finalizers, spec, status }, (name, value) =>
+    /^resourceVersion$|Time$/.test(name) || DEFAULTS[name] === value ? undefined : value,
+  );
+  return canonicalJson(JSON.parse(text));
+}
+const DEFAULTS: Readonly<Record<string, string>> = {
+  apiVersion: 'v1',
+  type: '',
+  volumeMode: 'Filesystem',
+};
 
 function isMatch(object: KubeObject, { ownerName, image }: NonNullable<ExpectedObject['match']>) {
   const owners = object.metadata.ownerReferences?.map(({ name }) => name) ?? [];

@@ -17,7 +17,7 @@ export function fenceposts(
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }
 
-function partOf(part: Part, whole: number, round: (value: number) => number): number | null {
+export function partOf(part: Part, whole: number, round: (value: number) => number): number | null {
   if (typeof part === 'number') return part;
   const match = /^(\d+)%$/.exec(part);
   return match === null ? null : round((Number(match[1]) * whole) / 100);
