@@ -64,7 +64,11 @@ import {
   take,
   workQueue,
 } from '../../../../src/kube/client/workqueue';
-import { hasModes } from '../../../../src/kube/storage';
+import {
+  hasModes,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+} from '../../../../src/kube/storage';
 import { parseTime } from '../../../../src/kube/time';
 import type {
   Condition,
@@ -79,6 +83,9 @@ import type {
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
+  | 'claim'
+  | 'volume'
+  | 'volumes'
   | 'a'
   | 'allReplicaSetReplicas'
   | 'allZonesFullyDisrupted'
@@ -391,27 +398,39 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
   filterActivePods: ({ pods }) =>
     (pods as Pod[]).filter(isActive).map(({ metadata }) => metadata.name),
   bestMatch: ({ volumes, claim }) =>
-    bestMatch(claimOf(claim), volumes.map(volumeOf))?.metadata.name ?? null,
+    bestMatch(claimOf(claim), (volumes as In[]).map(volumeOf))?.metadata.name ?? null,
   accessModesSatisfied: ({ volume, claim }) =>
     hasModes(volumeOf({ accessModes: volume }), claimOf({ accessModes: claim })),
   expectations: ({ ttl, ops }) => expectationsOf(micros(ttl), ops),
 };
 
-function volumeOf({ name, labels, capacity, claimUID, class: storageClassName, ...spec }: In): In {
+function volumeOf({
+  name,
+  labels,
+  capacity,
+  claimUID,
+  class: storageClassName,
+  ...spec
+}: Record<string, unknown>) {
   const claimRef = claimUID ? { name: 'another', uid: claimUID } : undefined;
   return {
     metadata: { name, labels },
     spec: { ...spec, storageClassName, claimRef, capacity: { storage: capacity } },
     status: { phase: claimUID ? 'Bound' : 'Available' },
-  };
+  } as PersistentVolume;
 }
 
-function claimOf({ storage, matchLabels, class: storageClassName, ...spec }: In): In {
+function claimOf({
+  storage,
+  matchLabels,
+  class: storageClassName,
+  ...spec
+}: Record<string, unknown>) {
   const selector = { matchLabels: matchLabels ?? {} };
   return {
     metadata: { name: 'claim' },
     spec: { ...spec, storageClassName, selector, resources: { requests: { storage } } },
-  };
+  } as PersistentVolumeClaim;
 }
 
 function withUid(pod: Pod): Pod {

@@ -5,6 +5,7 @@ import { IDLE, ROUND } from '../../../../src/components/controllers/sim/syncing'
 import type { ControllersState } from '../../../../src/components/controllers/types';
 import { membersIn } from '../../../../src/components/etcd/members';
 import type { Change } from '../../../../src/components/etcd/mvcc/types';
+import { keyOf } from '../../../../src/kube/api';
 import { microTime, parseTime, timestamp } from '../../../../src/kube/time';
 import type { KubeObject, Lease, Pod } from '../../../../src/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
@@ -132,6 +133,12 @@ export class Room {
     const busy = () => this.manager.controllers[controller]?.workers[0]?.syncing != null;
     this.staff([controller], 1);
     this.queue(controller, [key]);
+    // No worker takes a key that counts as taken: those that this sync hands on stay away.
+    const hold = (processing: readonly string[]) =>
+      this.alter((name, one) =>
+        name === controller ? { ...one, queue: { ...one.queue, processing } } : one,
+      );
+    hold([...this.given.values()].map(keyOf).filter((other) => other !== key));
     this.wake(controller);
     this.cluster.untilTrue(busy, 1);
     // Whatever it puts back stays away.
@@ -139,6 +146,7 @@ export class Room {
       this.queue(controller, []);
       return !busy();
     });
+    hold([]);
     this.staff([]);
     if (this.hasRounds) this.queue(controller, [ROUND]);
     this.finishReports();
