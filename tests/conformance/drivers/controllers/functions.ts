@@ -417,7 +417,7 @@ function volumeOf({
     metadata: { name, labels },
     spec: { ...spec, storageClassName, claimRef, capacity: { storage: capacity } },
     status: { phase: claimUID ? 'Bound' : 'Available' },
-  } as PersistentVolume;
+  } as unknown as PersistentVolume;
 }
 
 function claimOf({
@@ -430,7 +430,7 @@ function claimOf({
   return {
     metadata: { name: 'claim' },
     spec: { ...spec, storageClassName, selector, resources: { requests: { storage } } },
-  } as PersistentVolumeClaim;
+  } as unknown as PersistentVolumeClaim;
 }
 
 function withUid(pod: Pod): Pod {
