@@ -118,7 +118,7 @@ type Answering = Awaited<ReturnType<NonNullable<(typeof LINES)[number]['answers'
 type QuestionsIn<T> = T extends unknown
   ? {
       [Q in keyof T]: T[Q] extends (moment: Moment, ask: infer A) => infer R
-        ? { readonly name: Q; readonly ask: A; readonly answer: R }
+        ? { readonly name: Q; readonly ask: A; readonly answer: Awaited<R> }
         : never;
     }[keyof T]
   : never;

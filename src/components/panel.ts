@@ -23,6 +23,8 @@ export interface Panel<Name extends string = string> extends Part {
   readonly most?: number;
   /** What of it stands under everything, over the full width. */
   readonly foot?: Part;
+  /** The panel that it takes turns with: a word beside the deeds leads from each to the other. */
+  readonly insteadOf?: string;
   /** Whether this cluster has something for it to show. */
   readonly offered: (cluster: ClusterSpec) => boolean;
   /** How the palette offers it where the scenario does not name it; absent = it does not. */

@@ -20,6 +20,11 @@ export function shownPanels(state: Pick<State, 'place' | 'run' | 'view'>): reado
   return networkOpen ? [...named, 'network'] : named.filter((name) => name !== 'network');
 }
 
+/** The panel that takes turns with this one. */
+export function counterpartOf({ name, insteadOf }: Panel): Panel<PanelName> | undefined {
+  return PANELS.find((other) => other.name === insteadOf || other.insteadOf === name);
+}
+
 export type Staged = Pick<State, 'place' | 'run' | 'view'>;
 
 /** The shown ones that this cluster has something for; whoever cuts sees the network. */

@@ -6,7 +6,7 @@ import type { Bilingual } from '../../scenario/types';
 import { obstacleToActing } from '../../store/acting';
 import { currentBranch } from '../../store/branches';
 import { sceneOf } from '../../store/selectors';
-import { namedPanels } from '../../store/shownPanels';
+import { counterpartOf, namedPanels } from '../../store/shownPanels';
 import { hasScenes } from '../../store/steps';
 import { changeView, horizonOf, ownDeeds, type State, type Store } from '../../store/store';
 import type { Lang, Theme, View } from '../../store/view';
@@ -180,7 +180,9 @@ function showPanel(store: Store, name: PanelName, isShown: boolean): void {
     const { cluster } = run.input.scenario;
     const first = PANELS.filter((panel) => panel.offered(cluster)).slice(0, 1);
     const rest = others.length > 0 ? others : first.map((panel) => panel.name);
-    return { place: { ...place, panels: isShown ? [...rest, name] : rest } };
+    const replaced = PANELS.find((panel) => counterpartOf(panel)?.name === name);
+    const kept = rest.filter((other) => other !== replaced?.name);
+    return { place: { ...place, panels: isShown ? [...kept, name] : rest } };
   });
 }
 

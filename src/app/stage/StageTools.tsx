@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { stagedPanels } from '../../store/shownPanels';
+import { counterpartOf, namedPanels, stagedPanels } from '../../store/shownPanels';
 import { changeView } from '../../store/store';
 import { part } from '../../ui/later';
 import { InTurn, useOrrery, useOrreryState } from '../../ui/orrery';
@@ -16,11 +16,34 @@ export const StageTools = memo(function StageTools({ layout }: { layout: Layout 
     <InTurn value="page">
       <div className="stage-tools">
         {isLab ? <LabBar layout={layout} /> : <ActingBar />}
+        <CounterpartWord />
         <NetworkWord />
       </div>
     </InTurn>
   );
 });
+
+/** Puts in a panel's place the one that it takes turns with. */
+function CounterpartWord() {
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const other = useOrreryState((state) => {
+    const staged = stagedPanels(state);
+    return staged.map(counterpartOf).find((one) => one !== undefined && !staged.includes(one));
+  });
+  if (other === undefined) return null;
+  const turn = () =>
+    store.setState((state) => {
+      const { place } = state;
+      const rest = namedPanels(state).filter((name) => name !== other.name && name !== counterpartOf(other)?.name);
+      return place.page === 'stage' ? { place: { ...place, panels: [other.name, ...rest] } } : state;
+    });
+  return (
+    <button type="button" className="tool" aria-label={other.asked?.open[lang]} onClick={turn}>
+      {other.title[lang].toLowerCase()}
+    </button>
+  );
+}
 
 const WORD = { en: 'network', ko: '네트워크' } as const;
 

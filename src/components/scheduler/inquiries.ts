@@ -10,10 +10,10 @@ import { lastNoted, lastTransition } from '../noted';
 import { DEFAULT_SCHEDULER } from './configuration';
 import { placementAt } from './placement';
 import { distinctRefusals, sayRefusal } from './refusalWords';
-import { reviewOf } from './review';
+import { reviewAt, schedulersIn } from './review';
 import { schedulingChart } from './sim/cycleCharts';
-import { isResponsible, profileFor } from './sim/plugins';
-import type { Attempt, NodeScore, PluginRefusal, Review, SchedulerState } from './types';
+import { isResponsible } from './sim/plugins';
+import type { Attempt, NodeScore, PluginRefusal, Review } from './types';
 
 /** Why a pod is where it is, or why it is nowhere yet. */
 type Sentence =
@@ -48,6 +48,11 @@ export const answers = {
       );
       return ends.length === 0 ? null : reviewAt(history, Math.max(...ends));
     },
+    schedulingBoard: ofBoard(({ board }) => board),
+    schedulingSheet: ofBoard(({ sheet }) => sheet),
+    schedulingFloor: ofBoard(({ floor }) => floor),
+    schedulingTree: ofBoard(({ tree }) => tree),
+    schedulingComparison: ofBoard(({ comparison }) => comparison),
   },
   explain({ history, world, step }, selection) {
     const key = keyIn(selection);
@@ -78,6 +83,11 @@ export const answers = {
 /** By the events that they ended in: every instant of a lesson shows them again, and each costs a way back in time. */
 const reviews = new WeakMap<Past, Map<number, Review | null>>();
 
+/** No lesson waits for what only the board asks. */
+function ofBoard<A, R>(pick: (all: typeof import('./board')) => (moment: Moment, ask: A) => R) {
+  return async (moment: Moment, ask: A) => pick(await import('./board'))(moment, ask);
+}
+
 /** `default/web` of `pod/default/web`. */
 function keyIn(selection: string): string | null {
   return /^pod\/([^/]+\/[^/]+)$/.exec(selection)?.[1] ?? null;
@@ -100,13 +110,6 @@ function schedulingActor({ history, world, step }: Moment, address: string): Act
     hand: {},
     last: () => lastTransition(history, step, name),
   };
-}
-
-function schedulersIn({ entities }: ClusterWorld): SchedulerState[] {
-  const found: SchedulerState[] = [];
-  for (const [id, { state }] of entities)
-    if (id.startsWith('scheduler/')) found.push(state as SchedulerState); // only they are founded so
-  return found;
 }
 
 /** What a scheduler has found out about a pod, as far as it still knows. */
@@ -149,19 +152,6 @@ function decisionOf(
     ({ name }) => lastNoted(history, step, reason, name, ({ data }) => data.pod === key) ?? [],
   );
   return events.length === 0 ? null : Math.max(...events);
-}
-
-/** The search that ended in `event`, on what it knew. */
-function reviewAt(history: Past, event: number): Review | null {
-  const to = history.event(event)?.to;
-  const state = schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
-  if (state?.cycle == null) return null;
-  const { queued, snapshot } = state.cycle;
-  const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
-  return {
-    ...reviewOf(profileFor(state, queued.pod), queued.pod, snapshot),
-    node: String(drawn ?? ''),
-  };
 }
 
 function explainPod(history: Past, world: ClusterWorld, step: number, key: string): Why | null {

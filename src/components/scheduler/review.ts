@@ -14,7 +14,9 @@ import {
 } from './sim/algorithm';
 import { LISTED, NO_NODES, placePod, putNode, snapshotOf } from './sim/nodeCache';
 import { requestsOf } from './sim/podRequests';
-import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
+import type { NodeInfo, NodeReview, Review, SchedulerState, Snapshot } from './types';
+import type { ClusterWorld, Past } from '../contract';
+import { profileFor } from './sim/plugins';
 
 /**
  * A search, done again for somebody who watches: by the scheduler's own functions, and with what it has no time for.
@@ -81,4 +83,29 @@ export function snapshotFrom(objects: readonly KubeObject[]): Snapshot {
     { objects: all(kind).reduce((map, one) => map.with(keyOf(one), one), SortedMap.of()) },
   ]);
   return snapshotOf(cache, 0, nominated, Object.fromEntries(informers));
+}
+
+export function schedulersIn({ entities }: ClusterWorld): SchedulerState[] {
+  const found: SchedulerState[] = [];
+  for (const [id, { state }] of entities)
+    if (id.startsWith('scheduler/')) found.push(state as SchedulerState); // only they are founded so
+  return found;
+}
+
+/** The scheduler whose search ends in `event`, just before that. */
+export function searcherAt(history: Past, event: number): SchedulerState | undefined {
+  const to = history.event(event)?.to;
+  return schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
+}
+
+/** The search that ended in `event`, on what it knew. */
+export function reviewAt(history: Past, event: number): Review | null {
+  const state = searcherAt(history, event);
+  if (state?.cycle == null) return null;
+  const { queued, snapshot } = state.cycle;
+  const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
+  return {
+    ...reviewOf(profileFor(state, queued.pod), queued.pod, snapshot),
+    node: String(drawn ?? ''),
+  };
 }

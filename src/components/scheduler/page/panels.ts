@@ -1,4 +1,22 @@
-import { figure } from '../../panel';
+import { figure, panel } from '../../panel';
+
+/** Every verdict and every score for one pod, and the queue. It takes the inspector's column. */
+export const board = panel({
+  name: 'scheduler',
+  title: { en: 'Scheduler', ko: '스케줄러' },
+  area: 'main',
+  least: { width: 680, height: 420 },
+  half: { width: 340, height: 340 },
+  isLong: true,
+  insteadOf: 'cluster',
+  offered: ({ kube }) => kube !== null,
+  asked: {
+    open: { en: 'Show the scheduler’s board', ko: '스케줄러 보드 보기' },
+    close: { en: 'Close the scheduler’s board', ko: '스케줄러 보드 닫기' },
+    words: 'pending filter score queue packing topology 필터 점수 큐 토폴로지',
+  },
+  load: () => import('./BoardPanel'),
+});
 
 /** Pods that look for a node, nodes that say why not, and the points of those that could. */
 export const placement = figure({

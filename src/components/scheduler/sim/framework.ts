@@ -36,6 +36,20 @@ export interface Plugin {
   score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number;
   /** Brings the scores of all feasible nodes into 0 to 100. */
   normalize?(scores: readonly number[]): readonly number[];
+  /** No extension point: what it counts to spread a pod, for whoever watches. */
+  spreads?(pod: Pod, snapshot: Snapshot): readonly Spread[];
+}
+
+export interface Spread {
+  readonly topologyKey: string;
+  readonly maxSkew: number;
+  readonly minDomains?: number;
+  readonly isHard: boolean;
+  /** The pod has no constraints of its own. */
+  readonly isDefault: boolean;
+  readonly countsItself: boolean;
+  /** null = the node takes no part. */
+  countOn(node: NodeInfo): number | null;
 }
 
 export type Scorer = Pick<Plugin, 'score' | 'normalize'>;

@@ -187,7 +187,7 @@ export function nextFlush(
 }
 
 /** The first look at the unschedulable pods that finds it waiting for too long. */
-function flushedAt({ since: waiting, gate }: QueuedPod, since: Micros): Micros {
+export function flushedAt({ since: waiting, gate }: QueuedPod, since: Micros): Micros {
   if (gate !== null) return Number.POSITIVE_INFINITY;
   const periods = Math.floor((waiting + LONGEST_WAIT - since) / FLUSH_PERIOD) + 1;
   return since + Math.max(0, periods) * FLUSH_PERIOD;

@@ -52,6 +52,20 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
         hint: changesDomains,
       },
     ],
+    spreads: (pod, snapshot) =>
+      (['DoNotSchedule', 'ScheduleAnyway'] as const).flatMap((action) => {
+        const constraints = constraintsOf(pod, snapshot, action);
+        const isDefault = ownConstraints(pod).length === 0;
+        const needed = isDefault && defaultingType === 'System' ? [] : constraints;
+        return constraints.map((one) => ({
+          ...one,
+          isHard: action === 'DoNotSchedule',
+          isDefault,
+          countsItself: chooses(one, pod, pod),
+          countOn: (node: NodeInfo) =>
+            hasKeys(node, needed) && isIncluded(pod, node, one) ? countOn(node, pod, one) : null,
+        }));
+      }),
     preFilter: (pod, snapshot) => {
       const constraints = constraintsOf(pod, snapshot, 'DoNotSchedule');
       return constraints.length === 0 ? 'skip' : { filter: filterOf(pod, constraints, snapshot) };

@@ -1,0 +1,227 @@
+import type { Micros } from '../../kernel/types';
+import { keyOf } from '../../kube/api';
+import { isLeading } from '../../kube/client/leaderElection';
+import type { KubeObject, Pod } from '../../kube/types';
+import { storedObjects } from '../apiserver/objects';
+import type { Moment } from '../contract';
+import { membersIn, newestStore } from '../etcd/members';
+import { runIndex } from '../noted';
+import { schedulerNameOf } from './configuration';
+import { type Case, comparisonOf, floorOf, treeOf } from './nodeViews';
+import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
+import { type Sheet, sheetOf } from './sheet';
+import { priorityOf } from './sim/nodeCache';
+import { isResponsible, profileFor } from './sim/plugins';
+import { flushedAt } from './sim/schedulingQueue';
+import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
+
+/** What the board asks of a run. Pods go by their keys, `default/web`; no answer grows with their number. */
+
+export interface Board {
+  /** The one that was asked for if it exists, else one that waits, else the last that was placed; null = none. */
+  readonly pod: Pod | null;
+  readonly hasScheduler: boolean;
+  /** The oldest first. */
+  readonly attempts: readonly Tried[];
+  /** Those without a node first. */
+  readonly choices: Some<{ readonly key: string; readonly node: string }>;
+  readonly pods: number;
+  readonly queues: readonly Queue[];
+  /** They ask for a scheduler that there is not. */
+  readonly unowned: Some<{ readonly key: string; readonly schedulerName: string }>;
+}
+export interface Some<T> {
+  readonly first: readonly T[];
+  readonly count: number;
+}
+export interface Tried {
+  /** In which the search ended. */
+  readonly event: number;
+  readonly at: Micros;
+}
+export type Lane = 'active' | 'backoff' | 'unschedulable' | 'gated';
+export interface Queue {
+  readonly scheduler: string;
+  readonly isWorking: boolean;
+  readonly lanes: Readonly<Record<Lane, Some<Waiting>>>;
+}
+export interface Waiting extends Pick<QueuedPod, 'attempts' | 'since'> {
+  readonly key: string;
+  readonly priority: number;
+  /** Where its search or its binding is; '' = it is in the queue. */
+  readonly phase: string;
+  /** When time alone moves it on; null = never. */
+  readonly until: Micros | null;
+  readonly gate: PluginRefusal | null;
+  /** What the plugins that refused it have registered: actions by resources. */
+  readonly wokenBy: Readonly<Record<string, readonly string[]>>;
+}
+
+export const CHOICES = 50;
+const IN_A_LANE = 3;
+
+/** `search`: a part of the keys that are offered. */
+export function board(moment: Moment, ask: { readonly pod: string; readonly search: string }): Board {
+  const { history, step, world } = moment;
+  const index = triesOf(history);
+  const tries = (pod: Pod) => (index.get(keyOf(pod)) ?? []).filter(({ event }) => event < step);
+  const last = (pod: Pod) => tries(pod).at(-1)?.event ?? -1;
+  const found = boardOf(storedAt(moment).filter(isPod), schedulersIn(world), last, ask);
+  const all = found.pod === null ? [] : tries(found.pod);
+  // An earlier pod may have had the same name.
+  const first = all.findIndex((one) => {
+    one.uid ??= searcherAt(history, one.event)?.cycle?.queued.pod.metadata.uid ?? '';
+    return one.uid === found.pod?.metadata.uid;
+  });
+  return { ...found, attempts: first < 0 ? [] : all.slice(first).map(({ event, at }) => ({ event, at })) };
+}
+
+const triesOf = runIndex(
+  () => new Map<string, (Tried & { uid?: string })[]>(),
+  (index, { id, at, notes }) => {
+    for (const { reason, data } of notes)
+      if (reason === 'scheduled' || reason === 'unschedulable')
+        index.set(String(data.pod), [...(index.get(String(data.pod)) ?? []), { event: id, at }]);
+  },
+);
+
+/** `lastTry`: the event in which a pod was tried last; -1 = never. */
+export function boardOf(
+  pods: readonly Pod[],
+  schedulers: readonly SchedulerState[],
+  lastTry: (pod: Pod) => number,
+  ask: Parameters<typeof board>[1],
+): Omit<Board, 'attempts'> {
+  const all = pods.map((pod) => ({ pod, key: keyOf(pod), node: pod.spec.nodeName ?? '', last: lastTry(pod) }));
+  const waiting = all.filter(({ node }) => node === '');
+  const sorted = [...waiting, ...all.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last)];
+  const shown = all.find(({ key }) => key === ask.pod) ?? waiting.find(({ last }) => last >= 0) ?? sorted[0];
+  const offered = sorted.filter(({ key }) => key.includes(ask.search));
+  const isOwned = (pod: Pod) => schedulers.some((one) => isResponsible(one, pod));
+  const unowned = waiting.filter(({ pod }) => !isOwned(pod));
+  return {
+    pod: shown?.pod ?? null,
+    hasScheduler: shown !== undefined && isOwned(shown.pod),
+    choices: some(offered, CHOICES, ({ key, node }) => ({ key, node })),
+    pods: pods.length,
+    queues: inCharge(schedulers).map(queueOf),
+    unowned: some(unowned, IN_A_LANE, ({ key, pod }) => ({ key, schedulerName: schedulerNameOf(pod.spec) })),
+  };
+}
+
+function some<T, U>(all: readonly T[], most: number, view: (one: T) => U): Some<U> {
+  return { first: all.slice(0, most).map(view), count: all.length };
+}
+
+function isWorking(state: SchedulerState): boolean {
+  return state.status === 'running' && isLeading(state);
+}
+
+/** All that work; and of copies of which none does, one. */
+function inCharge(schedulers: readonly SchedulerState[]): readonly SchedulerState[] {
+  const duty = ({ configuration }: SchedulerState) => configuration.profiles.map(schedulerNameOf).join();
+  return schedulers.filter((one) => {
+    const copies = schedulers.filter((other) => duty(other) === duty(one));
+    return copies.some(isWorking) ? isWorking(one) : one === copies[0];
+  });
+}
+
+function queueOf(state: SchedulerState): Queue {
+  const { queue, cycle, bindings } = state;
+  const inPart = (part: QueuedPod['part']) =>
+    [...queue.order[part].values()].flatMap((key) => queue.pods.get(key) ?? []);
+  const inHand = [...bindings.values(), ...(cycle === null ? [] : [cycle])];
+  const phases = new Map(inHand.map(({ queued, chart }) => [queued, String(chart.value)]));
+  const lane = (pods: readonly QueuedPod[], until: (one: QueuedPod) => Micros | null) =>
+    some(pods, IN_A_LANE, (one) => ({
+      key: keyOf(one.pod),
+      priority: priorityOf(one.pod),
+      attempts: one.attempts,
+      since: one.since,
+      phase: phases.get(one) ?? '',
+      until: isWorking(state) ? until(one) : null,
+      gate: one.gate,
+      wokenBy: wakingsOf(state, one),
+    }));
+  const parked = inPart('unschedulablePods');
+  return {
+    scheduler: state.name,
+    isWorking: isWorking(state),
+    lanes: {
+      active: lane([...phases.keys(), ...inPart('activeQ')], () => null),
+      backoff: lane([...inPart('backoffQ'), ...inPart('errorBackoffQ')], (one) => one.backoffEnd),
+      unschedulable: lane(parked.filter(({ gate }) => gate === null), (one) => flushedAt(one, state.worksSince ?? 0)),
+      gated: lane(parked.filter(({ gate }) => gate !== null), () => null),
+    },
+  };
+}
+
+function wakingsOf(state: SchedulerState, { pod, gate, refusedBy }: QueuedPod): Waiting['wokenBy'] {
+  const asked = gate === null ? refusedBy : [gate.plugin];
+  const found: Record<string, readonly string[]> = {};
+  for (const { plugin } of profileFor(state, pod).filter((one) => asked.includes(one.plugin.name)))
+    for (const { resource, actions } of plugin.wokenBy ?? [])
+      found[resource] = [...new Set([...(found[resource] ?? []), ...actions])];
+  return found;
+}
+
+interface About {
+  readonly pod: string;
+  /** Of an attempt; absent = on what is stored now. */
+  readonly event?: number | undefined;
+}
+
+/** `before`: the attempt that it is compared with; `was` is the pod as that one saw it. */
+export function sheet(
+  moment: Moment,
+  ask: About & { readonly before?: number | undefined },
+): (Sheet & { readonly was: Pod | null; readonly isTried: boolean }) | null {
+  const { history } = moment;
+  const review =
+    ask.event === undefined
+      ? onCase(moment, ask, ({ scheduler, pod, snapshot }) => reviewOf(profileFor(scheduler, pod), pod, snapshot))
+      : reviewAt(history, ask.event);
+  const before = ask.before === undefined ? null : reviewAt(history, ask.before);
+  return review && { ...sheetOf(review, before), was: before?.pod ?? null, isTried: ask.event !== undefined };
+}
+
+export function floor(moment: Moment, ask: About) {
+  return onCase(moment, ask, floorOf);
+}
+
+export function tree(moment: Moment, ask: About & Parameters<typeof treeOf>[1]) {
+  return onCase(moment, ask, (found) => treeOf(found, ask));
+}
+
+export function comparison(moment: Moment, ask: About & { readonly sides: readonly string[] }) {
+  const profiles = inCharge(schedulersIn(moment.world)).flatMap((one) => one.configuration.profiles);
+  return onCase(moment, ask, (found) => comparisonOf(found, profiles, ask.sides));
+}
+
+/** null = there is no such pod, or no scheduler at all. */
+function onCase<T>(moment: Moment, { pod: key, event }: About, view: (found: Case) => T): T | null {
+  if (event !== undefined) {
+    const scheduler = searcherAt(moment.history, event);
+    if (scheduler?.cycle == null) return null;
+    const { queued, snapshot } = scheduler.cycle;
+    return view({ scheduler, pod: queued.pod, snapshot, home: '' });
+  }
+  const objects = storedAt(moment);
+  const stored = objects.filter(isPod).find((one) => keyOf(one) === key);
+  if (stored === undefined) return null;
+  const all = inCharge(schedulersIn(moment.world));
+  const scheduler = all.find((one) => isResponsible(one, stored)) ?? all[0];
+  if (scheduler === undefined) return null;
+  // A pod that has its node is lifted off it: it would be in its own way.
+  const { nodeName: home = '', ...spec } = stored.spec;
+  const snapshot = snapshotFrom(objects.filter((one) => one !== stored));
+  return view({ scheduler, pod: { ...stored, spec }, snapshot, home });
+}
+
+function storedAt({ world }: Moment): readonly KubeObject[] {
+  return storedObjects(newestStore(membersIn(world)));
+}
+
+function isPod(object: KubeObject): object is Pod {
+  return object.kind === 'Pod';
+}

@@ -1,0 +1,259 @@
+import './board.css';
+import { memo, useCallback, useState } from 'react';
+import { keyOf } from '../../../kube/api';
+import type { Pod } from '../../../kube/types';
+import type { Queries, QueryName } from '../../../player/types';
+import { nameOfSelection } from '../../../store/selection';
+import { select } from '../../../store/store';
+import type { Lang } from '../../../store/view';
+import { useBranch, useIsStill, useLatest } from '../../../ui/asking';
+import { printTime } from '../../../ui/narration';
+import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import type { PanelProps, Side } from '../../panel';
+import type { Board, Tried } from '../board';
+import { boardTexts, podName } from './boardTexts';
+import { Demands } from './Demands';
+import { FailedMessage, useLink } from './FailedMessage';
+import { Matrix } from './Matrix';
+import { Packing } from './Packing';
+import { Profiles } from './Profiles';
+import { QueueStrip } from './QueueStrip';
+import { Topology } from './Topology';
+import { sayRefusal } from '../refusalWords';
+
+/** The scheduler's board: one pod, what each node is to it, and who else waits. Only this file knows the run. */
+
+const TABS = ['matrix', 'packing', 'topology', 'profiles'] as const;
+/** Milliseconds between two questions while the run plays. */
+const PLAYING = 250;
+/** How finely countdowns hear of the clock, in microseconds. */
+const TICK = 100_000;
+/** From this width on the queue stands beside the rest. */
+const WIDE = 940;
+
+export default function BoardPanel({ instant, size, variant, side }: PanelProps) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const words = boardTexts[lang];
+  const [wanted, choose] = useChosenPod();
+  const [search, setSearch] = useState('');
+  const board = useAsked('schedulingBoard', { pod: wanted, search }, side);
+  const isWide = size.width >= WIDE * (variant === 'projector' ? 1.5 : 1);
+  return (
+    <section className="board" aria-label={words.title} data-wide={isWide} data-busy={board === undefined}>
+      {board?.pod === null && <p className="board-empty">{words.noPods}</p>}
+      {board?.pod && <PodBoard board={board} pod={board.pod} side={side} lang={lang} onChoose={choose} onSearch={setSearch} />}
+      {board && <QueueStrip board={board} now={Math.ceil(instant.at / TICK) * TICK} lang={lang} onChoose={choose} />}
+    </section>
+  );
+}
+
+/** The pod that the page has selected last; it stays while something else is looked at. */
+function useChosenPod() {
+  const { store } = useOrrery();
+  const selected = useOrreryState(({ selection }) => /^pod\/(.+)$/.exec(nameOfSelection(selection) ?? '')?.[1]);
+  const [kept, keep] = useState(selected ?? '');
+  if (selected !== undefined && selected !== kept) keep(selected);
+  // The inspector is not opened for it: it would lie over the answer.
+  const choose = useCallback((key: string) => select(store, { kind: 'entity', id: `pod/${key}` }), [store]);
+  return [kept, choose] as const;
+}
+
+function useOtherBranch(side: Side) {
+  return useOrreryState(({ branches, beside }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  );
+}
+
+/** `isPast`: it is about an attempt, and has the same answer at every later moment. */
+function useAsked<Q extends QueryName>(name: Q, ask: Queries[Q]['ask'] & object, side: Side, isPast = false) {
+  const other = useOtherBranch(side);
+  const at = useOrreryState(({ beside }) => (other === undefined ? 0 : (beside?.at ?? 0)));
+  const moment = useOrreryState(({ instant }) => (isPast ? 0 : other === undefined ? instant.step : at));
+  const key = JSON.stringify([useBranch(), other?.name, other?.actions.length, moment, ask]);
+  const where = other && { beside: { actions: other.actions, at } };
+  return useLatest(name, { ...ask, ...where }, key, useIsStill() ? 0 : PLAYING);
+}
+
+interface PodBoardProps {
+  readonly board: Board;
+  readonly pod: Pod;
+  readonly side: Side;
+  readonly lang: Lang;
+  readonly onChoose: (key: string) => void;
+  readonly onSearch: (text: string) => void;
+}
+
+const PodBoard = memo(function PodBoard(props: PodBoardProps) {
+  const { board, pod, side, lang, onChoose } = props;
+  const { session } = useOrrery();
+  const other = useOtherBranch(side);
+  const words = boardTexts[lang];
+  const [tab, setTab] = useState<(typeof TABS)[number]>('matrix');
+  // Unless an earlier attempt is looked at, the board goes on to each new one.
+  const [earlier, setEarlier] = useState<number>();
+  const { attempts } = board;
+  const found = attempts.findIndex(({ event }) => event === earlier);
+  const index = found < 0 ? attempts.length - 1 : found;
+  const tried = tab === 'matrix' || tab === 'profiles' ? attempts[index] : undefined;
+  const asked = { pod: keyOf(pod), side, lang };
+
+  async function goTo({ event }: Tried): Promise<void> {
+    if (other !== undefined) await session.switchBranch(other.name);
+    onChoose(keyOf(pod));
+    setEarlier(undefined);
+    session.step({ step: event + 1 });
+  }
+  const stepper = (to: number, label: string, sign: string) => (
+    <button
+      type="button"
+      className="quiet"
+      aria-label={label}
+      // Not `disabled`: the focus would be lost with the last step.
+      aria-disabled={attempts[to] === undefined}
+      onClick={() => attempts[to] && setEarlier(attempts.slice(0, -1)[to]?.event)}
+    >
+      {sign}
+    </button>
+  );
+
+  return (
+    <div className="board-main">
+      <div className="board-head">
+        <Chooser {...props} />
+        {tried === undefined ? (
+          <span className="look">{words.asItIsNow}</span>
+        ) : (
+          <span className="board-attempts">
+            {attempts.length > 1 && stepper(index - 1, words.earlier, '‹')}
+            {words.attempt(index + 1, attempts.length)}
+            {attempts.length > 1 && stepper(index + 1, words.later, '›')}
+            <button type="button" className="link" onClick={() => void goTo(tried)}>
+              {words.goTo(printTime(tried.at))}
+            </button>
+          </span>
+        )}
+        <span className="board-tabs">
+          {TABS.map((one) => (
+            <button key={one} type="button" aria-pressed={one === tab} onClick={() => setTab(one)}>
+              {words.tabs[one]}
+            </button>
+          ))}
+        </span>
+      </div>
+      {!board.hasScheduler && !pod.spec.nodeName && <p className="board-note">{words.ofNobody(pod.spec.schedulerName ?? '')}</p>}
+      {attempts.length === 0 && pod.spec.nodeName && <p className="board-note">{words.cameBound(pod.spec.nodeName)}</p>}
+      {tab === 'matrix' && <MatrixTab {...asked} event={tried?.event} before={attempts[index - 1]?.event} />}
+      {tab === 'packing' && <PackingTab {...asked} onChoose={onChoose} />}
+      {tab === 'topology' && <TopologyTab {...asked} />}
+      {tab === 'profiles' && <ProfilesTab {...asked} event={tried?.event} />}
+    </div>
+  );
+});
+
+function Chooser({ board: { choices, pods }, pod, lang, onChoose, onSearch }: PodBoardProps) {
+  const words = boardTexts[lang];
+  const [search, setSearch] = useState('');
+  const own = { key: keyOf(pod), node: pod.spec.nodeName ?? '' };
+  const all = choices.first.some(({ key }) => key === own.key) ? choices.first : [own, ...choices.first];
+  const more = choices.count - choices.first.length;
+  return (
+    <>
+      <select className="mono" aria-label={words.pod} value={own.key} onChange={({ target }) => onChoose(target.value)}>
+        {all.map(({ key, node }) => (
+          <option key={key} value={key}>{`${podName(key)} · ${node || 'Pending'}`}</option>
+        ))}
+        {more > 0 && <option disabled>{words.more(more)}</option>}
+      </select>
+      {(search !== '' || choices.first.length < pods) && (
+        <input
+          type="search"
+          aria-label={words.search}
+          placeholder={words.search}
+          value={search}
+          onChange={({ target }) => {
+            setSearch(target.value);
+            onSearch(target.value);
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+interface TabProps {
+  readonly pod: string;
+  readonly side: Side;
+  readonly lang: Lang;
+  /** Of the attempt that is shown, and of the one before it. */
+  readonly event?: number | undefined;
+  readonly before?: number | undefined;
+}
+
+/** In place of an answer that is on its way (undefined), or that has no nodes. */
+function Nothing({ answer, lang }: { readonly answer: unknown; readonly lang: Lang }) {
+  return (
+    <p className="board-empty" data-busy={answer === undefined}>
+      {answer != null && boardTexts[lang].noNodes}
+    </p>
+  );
+}
+
+/** Pixels for rows: what a laptop has left between the heads and the sentence under them. */
+const ROWS = 270;
+
+const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: TabProps) {
+  const words = boardTexts[lang];
+  const sheet = useAsked('schedulingSheet', { pod, event, before }, side, event !== undefined);
+  const link = useLink(sheet?.wording ?? []);
+  const [outlined, outline] = useState('');
+  if (sheet == null) return <Nothing answer={sheet} lang={lang} />;
+  const { wording, preemption, changes, gate, isTried, names } = sheet;
+  return (
+    <>
+      <Demands pod={sheet.pod} was={sheet.was} lang={lang} onOutline={outline} />
+      {!isTried && (
+        <p className="board-note">
+          {gate !== null && <b>{sayRefusal(gate, lang)}. </b>}
+          {words.untried}
+        </p>
+      )}
+      <p className="board-outcome">
+        {wording.length === 0 && <b>{words.found(sheet.feasible, sheet.asked, isTried ? sheet.node : '')}</b>}
+        {wording.length > 0 && isTried && <b className="board-failed">FailedScheduling</b>}{' '}
+        {wording.length === 0 && sheet.asked < names.length && words.unasked(names.length - sheet.asked)}{' '}
+        {changes !== null && words.since(changes)}
+      </p>
+      {wording.length > 0 && <FailedMessage wording={wording} link={link} />}
+      {preemption !== null && (
+        <p className="board-note" data-victims>
+          {words.preempts(preemption.node, sheet.pod.spec.priority ?? 0)}{' '}
+          {preemption.victims.map((one) => `${podName(keyOf(one))} (${words.priority(one.spec.priority ?? 0)})`).join(', ')}
+        </p>
+      )}
+      {names.length === 0 ? <Nothing answer={sheet} lang={lang} /> : <Matrix review={sheet} link={link} lang={lang} height={ROWS} outlined={outlined} />}
+    </>
+  );
+});
+
+const PackingTab = memo(function PackingTab({ pod, side, lang, onChoose }: TabProps & Pick<PodBoardProps, 'onChoose'>) {
+  const floor = useAsked('schedulingFloor', { pod }, side);
+  if (!floor?.names.length) return <Nothing answer={floor} lang={lang} />;
+  return <Packing floor={floor} lang={lang} onChoose={onChoose} />;
+});
+
+const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
+  const [constraint, setConstraint] = useState(0);
+  const [toggled, setToggled] = useState<readonly string[]>([]);
+  const tree = useAsked('schedulingTree', { pod, constraint, toggled }, side);
+  if (!tree?.branches.ends.length) return <Nothing answer={tree} lang={lang} />;
+  const toggle = (path: string) =>
+    setToggled(toggled.includes(path) ? toggled.filter((one) => one !== path) : [...toggled, path]);
+  return <Topology tree={tree} lang={lang} onConstraint={setConstraint} onToggle={toggle} />;
+});
+
+const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
+  const [sides, setSides] = useState<readonly string[]>([]);
+  const both = useAsked('schedulingComparison', { pod, event, sides }, side, event !== undefined);
+  if (!both?.rows.ends.length) return <Nothing answer={both} lang={lang} />;
+  return <Profiles comparison={both} lang={lang} height={ROWS} onSides={setSides} />;
+});

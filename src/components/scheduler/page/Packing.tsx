@@ -1,0 +1,232 @@
+import { type D3DragEvent, drag } from 'd3-drag';
+import { select } from 'd3-selection';
+import { type KeyboardEvent, type RefObject, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Lang } from '../../../store/view';
+import type { Box, Extent, Floor } from '../nodeViews';
+import { printAmount, sayRefusal } from '../refusalWords';
+import { itemAt } from '../sheet';
+import { boardTexts, podName } from './boardTexts';
+import { bringIntoView, moved, useLetters } from './NodeGrid';
+import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';
+
+interface PackingProps {
+  readonly floor: Floor;
+  readonly lang: Lang;
+  /** Another pod's tile was taken. */
+  readonly onChoose: (key: string) => void;
+}
+
+/** Pixels that are seen of the floor, and that are left to a scroll bar. */
+const HEIGHT = 350;
+const GUTTER = 12;
+/** So far beside a tile it can still be taken. */
+const REACH = 3;
+
+/** "Why not here?": a pod is carried to a node, by pointer or by arrows, and all filters answer. */
+export function Packing({ floor, lang, onChoose }: PackingProps) {
+  const words = boardTexts[lang];
+  const id = useId();
+  const { ruler, em, width } = useLetters();
+  const plan = useMemo(() => planOf(floor, width - GUTTER, em), [floor, width, em]);
+  const list = useRef<HTMLDivElement>(null);
+  const handle = useRef<HTMLButtonElement>(null);
+  const [picked, pick] = useState('');
+  const [scrolled, setScrolled] = useState(0);
+  const { names } = floor;
+  const { columns, isDense } = plan;
+  const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
+  const rows = isDense ? Math.min(plan.rows - first, Math.ceil(HEIGHT / plan.height) + 1) : plan.rows;
+  const marks = useMemo(
+    () =>
+      between(first * plan.columns, (first + rows) * plan.columns).flatMap((i) => {
+        const box = itemAt(floor.boxes, i);
+        return box === undefined ? [] : marksOf(floor, plan, box, i);
+      }),
+    [floor, plan, first, rows],
+  );
+  const active = names.indexOf(picked);
+
+  function pickAt({ x, y }: Point): void {
+    if (x < 0 || x >= columns * plan.width || y < 0 || y > HEIGHT) return;
+    const row = Math.floor((y + (list.current?.scrollTop ?? 0)) / plan.height);
+    pick(names[row * columns + Math.floor(x / plan.width)] ?? '');
+  }
+  const carried = useCarrying(list, handle, {
+    take({ x, y }) {
+      const pod = tileAt(marks, { x, y: y + (list.current?.scrollTop ?? 0) });
+      if (pod !== undefined && pod !== floor.tile[0]) onChoose(pod);
+      return pod !== undefined;
+    },
+    over: pickAt,
+  });
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const from = active < 0 ? null : { row: Math.floor(active / columns), column: active % columns };
+    const page = Math.max(1, Math.floor(HEIGHT / plan.height));
+    const to = moved(event, from, { rows: plan.rows, columns, page });
+    if (to === null && (event.key !== 'Escape' || from === null)) return;
+    event.preventDefault();
+    pick(to === null ? '' : (names[to.row * columns + to.column] ?? names.at(-1) ?? ''));
+    bringIntoView(list.current, to?.row ?? -1, plan.height, page);
+  }
+
+  const verdict = ({ name, refusals: [refusal] }: Box) =>
+    name === floor.home ? words.isHere : refusal ? sayRefusal(refusal, lang) : words.fits;
+  const box = itemAt(floor.boxes, active);
+  const size = { width: columns * plan.width, height: rows * plan.height };
+  // The twin of a canvas has the node that is picked and its neighbours, and says how many there are in all.
+  const told = isDense ? between(active - 2, active + 3) : between(0, names.length);
+  return (
+    <div className="verdicts">
+      {ruler}
+      <div className="board-chips">
+        <button ref={handle} type="button" className="board-tile mono" onClick={() => list.current?.focus()}>
+          {podName(floor.tile[0])}: {printExtent(floor.tile[1])}
+        </button>
+        <span>{words.feasibleOf(floor.feasible, names.length)}</span>
+      </div>
+      <p className="ng-why board-answer" aria-live="polite">
+        {box === undefined ? words.carry : <Answer floor={floor} box={box} lang={lang} />}
+      </p>
+      <div className="board-ground">
+        <div
+          ref={list}
+          className="board-floor"
+          role="listbox"
+          tabIndex={0}
+          aria-label={words.whyNotHere}
+          aria-activedescendant={active < 0 ? undefined : `${id}${active}`}
+          style={{ maxHeight: HEIGHT }}
+          onKeyDown={onKeyDown}
+          onClick={({ clientX, clientY, currentTarget }) => {
+            const { x, y } = currentTarget.getBoundingClientRect();
+            pickAt({ x: clientX - x, y: clientY - y });
+          }}
+          onScroll={({ currentTarget }) => setScrolled(Math.floor(currentTarget.scrollTop / plan.height))}
+        >
+          <div aria-hidden="true" style={{ height: plan.rows * plan.height }}>
+            {isDense ? <Painted marks={marks} top={first * plan.height} {...size} /> : <Drawn marks={marks} {...size} />}
+          </div>
+          {told.map((i) => {
+            const one = itemAt(floor.boxes, i);
+            return (
+              one && (
+                // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus and names its active node
+                <div key={one.name} id={`${id}${i}`} role="option" aria-selected={i === active} aria-posinset={i + 1} aria-setsize={names.length} aria-label={`${one.name}: ${verdict(one)}`} data-node={one.name} style={placeOf(plan, i)}>
+                  {!isDense && (
+                    <>
+                      <span className="mono">{one.name}</span>
+                      <small>{verdict(one)}</small>
+                    </>
+                  )}
+                </div>
+              )
+            );
+          })}
+        </div>
+        {carried && (
+          <span className="board-tile board-carried mono" style={{ left: carried.x, top: carried.y }}>
+            {podName(floor.tile[0])}
+          </span>
+        )}
+      </div>
+      <p className="look">{words.axes} {isDense ? words.denseLegend : words.floorLegend}</p>
+    </div>
+  );
+}
+
+function Answer({ floor, box, lang }: Omit<PackingProps, 'onChoose'> & { readonly box: Box }) {
+  const words = boardTexts[lang];
+  const isHome = box.name === floor.home;
+  const reasons = box.refusals.map((one) => `${sayRefusal(one, lang)} (${one.plugin}).`);
+  const head = isHome ? words.runsOn : reasons.length > 0 ? words.whyNot : words.wouldFitOn;
+  return (
+    <>
+      <b>{head(box.name)}</b> {isHome && reasons.length > 0 && words.notAgain} {reasons.join(' ')}{' '}
+      {words.room(box.tiles.length, printExtent(freeOf(box)))}
+    </>
+  );
+}
+
+function printExtent([cpu, memory]: Extent): string {
+  return `cpu ${printAmount('cpu', cpu)}, memory ${printAmount('memory', memory)}`;
+}
+
+function between(from: number, to: number): number[] {
+  return Array.from({ length: to - from }, (_, i) => from + i);
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+function tileAt(marks: readonly Mark[], at: Point): string | undefined {
+  const within = (reach: number) =>
+    marks.findLast(
+      ({ pod, x, y, width, height }) =>
+        pod !== '' && Math.abs(at.x - x - width / 2) <= width / 2 + reach && Math.abs(at.y - y - height / 2) <= height / 2 + reach,
+    );
+  return (within(0) ?? within(REACH))?.pod;
+}
+
+/** Where a tile is while it is dragged, from the corner of the list; `take` says whether one lies at a point. */
+function useCarrying(
+  list: RefObject<HTMLElement | null>,
+  handle: RefObject<HTMLElement | null>,
+  hands: { take(at: Point): boolean; over(at: Point): void },
+): Point | null {
+  const [carried, setCarried] = useState<Point | null>(null);
+  const latest = useRef(hands);
+  latest.current = hands;
+  useEffect(() => {
+    if (list.current === null || handle.current === null) return;
+    const ground = list.current;
+    type Dragged = D3DragEvent<HTMLElement, unknown, Point>;
+    const carrying = () =>
+      drag<HTMLElement, unknown>()
+        .container(ground)
+        .on('drag', ({ x, y }: Dragged) => {
+          setCarried({ x, y });
+          latest.current.over({ x, y });
+        })
+        .on('end', () => setCarried(null));
+    // A finger on the floor scrolls it.
+    const ofTiles = carrying()
+      .touchable(false)
+      .subject(({ x, y }: Dragged) => (latest.current.take({ x, y }) ? { x, y } : null));
+    const held = [select(handle.current).call(carrying()), select(ground).call(ofTiles)];
+    return () => {
+      for (const one of held) one.on('.drag', null);
+    };
+  }, [list, handle]);
+  return carried;
+}
+
+interface Picture {
+  readonly marks: readonly Mark[];
+  readonly width: number;
+  readonly height: number;
+}
+
+function Drawn({ marks, width, height }: Picture) {
+  const svg = useRef<SVGSVGElement>(null);
+  useLayoutEffect(() => {
+    if (svg.current !== null) drawMarks(svg.current, marks);
+  }, [marks]);
+  return <svg ref={svg} width={width} height={height} />;
+}
+
+function Painted({ marks, width, height, top }: Picture & { readonly top: number }) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  useLayoutEffect(() => {
+    const paint = () => canvas.current && paintMarks(canvas.current, marks, top);
+    paint();
+    // Pixels do not follow the theme by themselves.
+    const themes = new MutationObserver(paint);
+    themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    return () => themes.disconnect();
+  }, [marks, top]);
+  const ratio = window.devicePixelRatio;
+  return <canvas ref={canvas} width={width * ratio} height={height * ratio} style={{ top, width, height }} />;
+}

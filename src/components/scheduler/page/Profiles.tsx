@@ -1,0 +1,86 @@
+import { useState } from 'react';
+import type { Lang } from '../../../store/view';
+import type { Comparison } from '../nodeViews';
+import { sayRefusal } from '../refusalWords';
+import { itemAt } from '../sheet';
+import type { NodeReview } from '../types';
+import { boardTexts } from './boardTexts';
+import { ScoreBar, ScoreTable } from './Matrix';
+import { matrixTexts } from './matrixTexts';
+import { type Cell, type Cursor, type Line, NodeGrid, useLetters } from './NodeGrid';
+
+interface ProfilesProps {
+  readonly comparison: Comparison;
+  readonly lang: Lang;
+  readonly height: number;
+  readonly onSides: (names: readonly string[]) => void;
+}
+
+/** The same pod and the same nodes under two profiles. */
+export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
+  const { choices, sides, rows, longest } = comparison;
+  const words = { ...matrixTexts[lang], ...boardTexts[lang] };
+  const { ruler, em, isNarrow } = useLetters();
+  const [cursor, setCursor] = useState<Cursor | null>(null);
+  const best = Math.max(...sides.map((side) => side.best?.total ?? 0));
+  const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, longest)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
+  const unscored = ({ refusals: [first], wasAsked }: Pick<NodeReview, 'refusals' | 'wasAsked'>) =>
+    first ? sayRefusal(first, lang) : wasAsked ? words.onlyOne : words.wouldFit;
+
+  function lineAt(index: number): Line {
+    const { name = '', sides: said = [] } = itemAt(rows, index) ?? {};
+    const cells = said.map((one, i): Cell => {
+      const tied = sides[i]?.tied ?? [];
+      const isBest = tied.includes(name);
+      return {
+        className: 'ng-result',
+        'data-chosen': isBest,
+        children: one.score === null ? <span className="ng-said">{unscored(one)}</span> : <ScoreBar score={one.score} best={best} tie={isBest && tied.length > 1 ? words.tie : ''} />,
+      };
+    });
+    return { 'data-node': name, cells: [{ className: 'ng-name mono', children: <span>{name}</span> }, ...cells] };
+  }
+
+  const picked = itemAt(rows, cursor?.row ?? -1);
+  return (
+    <div className="verdicts" data-narrow={isNarrow}>
+      {ruler}
+      <div className="board-sides" style={isNarrow ? undefined : { gridTemplateColumns: columns }}>
+        <span />
+        {[...sides.entries()].map(([i, { name }]) => (
+          <select key={i} aria-label={words.side(i + 1)} value={name} onChange={({ target }) => onSides(sides.map((one) => one.name).with(i, target.value))}>
+            {choices.map((one) => (
+              <option key={one}>{one}</option>
+            ))}
+          </select>
+        ))}
+      </div>
+      <NodeGrid
+        label={words.tabs.profiles}
+        className="board-both"
+        head={[
+          { className: 'ng-name', children: words.node },
+          ...sides.map(({ tied }) => ({ className: 'ng-result', children: <b className="ng-said">{words.takes(tied)}</b> })),
+        ]}
+        columns={columns}
+        count={rows.ends.length}
+        lineAt={lineAt}
+        pitch={Math.round(em * 2.15)}
+        height={height}
+        cursor={picked === undefined ? null : cursor}
+        onCursor={setCursor}
+      />
+      <div className="ng-why board-tables" aria-live="polite">
+        {picked === undefined && <p className="look">{words.hint}</p>}
+        {[...(picked?.sides ?? []).entries()].map(([i, one]) => (
+          <div key={i}>
+            <b>
+              {picked?.name}: {sides[i]?.name}
+            </b>
+            {one.score === null ? <p>{unscored(one)}</p> : <ScoreTable score={one.score} lang={lang} />}
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
