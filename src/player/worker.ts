@@ -52,7 +52,11 @@ function reply(message: Reply): void {
 
 /** Fetches what other runs than this one need, so that they can be played without a network. */
 async function fetchAhead(): Promise<void> {
-  await Promise.allSettled([...COMPONENTS.map(({ part }) => part()), fetchInquiries(), import('../components/scheduler/board')]);
+  await Promise.allSettled([
+    ...COMPONENTS.map(({ part }) => part()),
+    fetchInquiries(),
+    import('../components/scheduler/board'),
+  ]);
 }
 
 async function fetchInquiries(): Promise<void> {

@@ -40,7 +40,11 @@ export function normalise(raw: RawDocument): Scenario {
     closing: raw.closing as Scenario['closing'],
     panels:
       raw.panels ??
-      (raw.cluster.lab !== null ? ['cap'] : raw.cluster.nodes === null ? ['raft'] : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
+      (raw.cluster.lab !== null
+        ? ['cap']
+        : raw.cluster.nodes === null
+          ? ['raft']
+          : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
     branches: raw.branches.map(branchOf),
     lanes: raw.lanes ?? (own.length > 0 ? own : Object.keys(lanes())),
     focus: raw.focus,

@@ -14,14 +14,21 @@ const CHECKOUT = {
   nodeSelector: ssd,
   affinity: {
     podAntiAffinity: {
-      requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }],
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { labelSelector, topologyKey: 'kubernetes.io/hostname' },
+      ],
     },
   },
 };
 const SPREAD = {
   schedulingGates: [{ name: 'example.com/quota' }],
   topologySpreadConstraints: [
-    { labelSelector: { matchLabels: { app: 'db' } }, maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'DoNotSchedule' },
+    {
+      labelSelector: { matchLabels: { app: 'db' } },
+      maxSkew: 1,
+      topologyKey: 'topology.kubernetes.io/zone',
+      whenUnsatisfiable: 'DoNotSchedule',
+    },
   ],
 };
 
@@ -66,7 +73,12 @@ export const BOARD = {
       body: {
         spec: {
           tolerations: [
-            ...['not-ready', 'unreachable'].map((key) => ({ key: `node.kubernetes.io/${key}`, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 })),
+            ...['not-ready', 'unreachable'].map((key) => ({
+              key: `node.kubernetes.io/${key}`,
+              operator: 'Exists',
+              effect: 'NoExecute',
+              tolerationSeconds: 300,
+            })),
             { key: 'maintenance', operator: 'Exists' },
           ],
         },

@@ -35,8 +35,12 @@ function CounterpartWord() {
   const turn = () =>
     store.setState((state) => {
       const { place } = state;
-      const rest = namedPanels(state).filter((name) => name !== other.name && name !== counterpartOf(other)?.name);
-      return place.page === 'stage' ? { place: { ...place, panels: [other.name, ...rest] } } : state;
+      const rest = namedPanels(state).filter(
+        (name) => name !== other.name && name !== counterpartOf(other)?.name,
+      );
+      return place.page === 'stage'
+        ? { place: { ...place, panels: [other.name, ...rest] } }
+        : state;
     });
   return (
     <button type="button" className="tool" aria-label={other.asked?.open[lang]} onClick={turn}>

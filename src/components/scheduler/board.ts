@@ -61,7 +61,10 @@ export const CHOICES = 50;
 const IN_A_LANE = 3;
 
 /** `search`: a part of the keys that are offered. */
-export function board(moment: Moment, ask: { readonly pod: string; readonly search: string }): Board {
+export function board(
+  moment: Moment,
+  ask: { readonly pod: string; readonly search: string },
+): Board {
   const { history, step, world } = moment;
   const index = triesOf(history);
   const tries = (pod: Pod) => (index.get(keyOf(pod)) ?? []).filter(({ event }) => event < step);
@@ -73,7 +76,10 @@ export function board(moment: Moment, ask: { readonly pod: string; readonly sear
     one.uid ??= searcherAt(history, one.event)?.cycle?.queued.pod.metadata.uid ?? '';
     return one.uid === found.pod?.metadata.uid;
   });
-  return { ...found, attempts: first < 0 ? [] : all.slice(first).map(({ event, at }) => ({ event, at })) };
+  return {
+    ...found,
+    attempts: first < 0 ? [] : all.slice(first).map(({ event, at }) => ({ event, at })),
+  };
 }
 
 const triesOf = runIndex(
@@ -92,10 +98,19 @@ export function boardOf(
   lastTry: (pod: Pod) => number,
   ask: Parameters<typeof board>[1],
 ): Omit<Board, 'attempts'> {
-  const all = pods.map((pod) => ({ pod, key: keyOf(pod), node: pod.spec.nodeName ?? '', last: lastTry(pod) }));
+  const all = pods.map((pod) => ({
+    pod,
+    key: keyOf(pod),
+    node: pod.spec.nodeName ?? '',
+    last: lastTry(pod),
+  }));
   const waiting = all.filter(({ node }) => node === '');
-  const sorted = [...waiting, ...all.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last)];
-  const shown = all.find(({ key }) => key === ask.pod) ?? waiting.find(({ last }) => last >= 0) ?? sorted[0];
+  const sorted = [
+    ...waiting,
+    ...all.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last),
+  ];
+  const shown =
+    all.find(({ key }) => key === ask.pod) ?? waiting.find(({ last }) => last >= 0) ?? sorted[0];
   const offered = sorted.filter(({ key }) => key.includes(ask.search));
   const isOwned = (pod: Pod) => schedulers.some((one) => isResponsible(one, pod));
   const unowned = waiting.filter(({ pod }) => !isOwned(pod));
@@ -105,7 +120,10 @@ export function boardOf(
     choices: some(offered, CHOICES, ({ key, node }) => ({ key, node })),
     pods: pods.length,
     queues: inCharge(schedulers).map(queueOf),
-    unowned: some(unowned, IN_A_LANE, ({ key, pod }) => ({ key, schedulerName: schedulerNameOf(pod.spec) })),
+    unowned: some(unowned, IN_A_LANE, ({ key, pod }) => ({
+      key,
+      schedulerName: schedulerNameOf(pod.spec),
+    })),
   };
 }
 
@@ -119,7 +137,8 @@ function isWorking(state: SchedulerState): boolean {
 
 /** All that work; and of copies of which none does, one. */
 function inCharge(schedulers: readonly SchedulerState[]): readonly SchedulerState[] {
-  const duty = ({ configuration }: SchedulerState) => configuration.profiles.map(schedulerNameOf).join();
+  const duty = ({ configuration }: SchedulerState) =>
+    configuration.profiles.map(schedulerNameOf).join();
   return schedulers.filter((one) => {
     const copies = schedulers.filter((other) => duty(other) === duty(one));
     return copies.some(isWorking) ? isWorking(one) : one === copies[0];
@@ -150,8 +169,14 @@ function queueOf(state: SchedulerState): Queue {
     lanes: {
       active: lane([...phases.keys(), ...inPart('activeQ')], () => null),
       backoff: lane([...inPart('backoffQ'), ...inPart('errorBackoffQ')], (one) => one.backoffEnd),
-      unschedulable: lane(parked.filter(({ gate }) => gate === null), (one) => flushedAt(one, state.worksSince ?? 0)),
-      gated: lane(parked.filter(({ gate }) => gate !== null), () => null),
+      unschedulable: lane(
+        parked.filter(({ gate }) => gate === null),
+        (one) => flushedAt(one, state.worksSince ?? 0),
+      ),
+      gated: lane(
+        parked.filter(({ gate }) => gate !== null),
+        () => null,
+      ),
     },
   };
 }
@@ -179,10 +204,18 @@ export function sheet(
   const { history } = moment;
   const review =
     ask.event === undefined
-      ? onCase(moment, ask, ({ scheduler, pod, snapshot }) => reviewOf(profileFor(scheduler, pod), pod, snapshot))
+      ? onCase(moment, ask, ({ scheduler, pod, snapshot }) =>
+          reviewOf(profileFor(scheduler, pod), pod, snapshot),
+        )
       : reviewAt(history, ask.event);
   const before = ask.before === undefined ? null : reviewAt(history, ask.before);
-  return review && { ...sheetOf(review, before), was: before?.pod ?? null, isTried: ask.event !== undefined };
+  return (
+    review && {
+      ...sheetOf(review, before),
+      was: before?.pod ?? null,
+      isTried: ask.event !== undefined,
+    }
+  );
 }
 
 export function floor(moment: Moment, ask: About) {
@@ -194,7 +227,9 @@ export function tree(moment: Moment, ask: About & Parameters<typeof treeOf>[1]) 
 }
 
 export function comparison(moment: Moment, ask: About & { readonly sides: readonly string[] }) {
-  const profiles = inCharge(schedulersIn(moment.world)).flatMap((one) => one.configuration.profiles);
+  const profiles = inCharge(schedulersIn(moment.world)).flatMap(
+    (one) => one.configuration.profiles,
+  );
   return onCase(moment, ask, (found) => comparisonOf(found, profiles, ask.sides));
 }
 

@@ -47,12 +47,14 @@ export interface Box {
 
 export function floorOf(found: Case): Floor {
   const age = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
-  const boxes = judged(found).map(({ name, allocatable, pods, refusals }): Box => ({
-    name,
-    allocatable: [allocatable.cpu ?? 0, allocatable.memory ?? 0],
-    tiles: pods.toSorted((a, b) => Number(age(a) > age(b)) - Number(age(a) < age(b))).map(tileOf),
-    refusals,
-  }));
+  const boxes = judged(found).map(
+    ({ name, allocatable, pods, refusals }): Box => ({
+      name,
+      allocatable: [allocatable.cpu ?? 0, allocatable.memory ?? 0],
+      tiles: pods.toSorted((a, b) => Number(age(a) > age(b)) - Number(age(a) < age(b))).map(tileOf),
+      refusals,
+    }),
+  );
   const most = (axis: 0 | 1) => Math.max(1, ...boxes.map(({ allocatable }) => allocatable[axis]));
   return {
     tile: tileOf(found.pod),
@@ -139,23 +141,28 @@ export function treeOf(
 ): Tree {
   const { scheduler, pod, snapshot, home } = found;
   const nodes = judged(found);
-  const spreads = profileFor(scheduler, pod).flatMap(({ plugin }) => plugin.spreads?.(pod, snapshot) ?? []);
+  const spreads = profileFor(scheduler, pod).flatMap(
+    ({ plugin }) => plugin.spreads?.(pod, snapshot) ?? [],
+  );
   const shown = ask.constraint < spreads.length ? ask.constraint : 0;
   const spread = spreads[shown];
-  const countOn = (node: NodeInfo) => (spread === undefined ? node.pods.length : spread.countOn(node));
+  const countOn = (node: NodeInfo) =>
+    spread === undefined ? node.pods.length : spread.countOn(node);
   const own = Number(spread?.countsItself ?? true);
   const counted = nodes.filter((node) => countOn(node) !== null);
   const domains = [...grouped(counted, spread?.topologyKey ?? '')].filter(([name]) => name !== '');
   const countIn = (part: readonly NodeInfo[]) => sumOf(part, (node) => countOn(node) ?? 0);
   const isHome = (part: readonly NodeInfo[]) => part.some(({ name }) => name === home);
   const counts = new Map(domains.map(([name, part]) => [name, countIn(part)]));
-  const leastOf = (all: readonly number[]) => (all.length < (spread?.minDomains ?? 1) ? 0 : Math.min(...all));
+  const leastOf = (all: readonly number[]) =>
+    all.length < (spread?.minDomains ?? 1) ? 0 : Math.min(...all);
   const least = leastOf([...counts.values()]);
   const levels = levelsOf(nodes, spreads);
 
   function branchesOf(part: readonly Judged[], depth: number, above: string): Branch[] {
     const key = levels[depth] ?? '';
-    const groups = key === '' ? part.map((one) => [one.name, [one]] as const) : [...grouped(part, key)];
+    const groups =
+      key === '' ? part.map((one) => [one.name, [one]] as const) : [...grouped(part, key)];
     return groups.flatMap(([name, inside]) => {
       const path = `${above}/${name}`;
       const [first] = inside;
@@ -163,7 +170,11 @@ export function treeOf(
       const there = isLevel ? counts.get(labelOf(first, spread.topologyKey) ?? '') : undefined;
       const isOpen = key === '' ? null : nodes.length <= UNFOLDED !== ask.toggled.includes(path);
       const branch: Branch = {
-        path, depth, key, name, isOpen,
+        path,
+        depth,
+        key,
+        name,
+        isOpen,
         count: there ?? countIn(inside),
         isHome: own === 1 && isHome(inside),
         skew: there === undefined ? null : there + own - least,
@@ -178,7 +189,12 @@ export function treeOf(
   const branches = branchesOf(nodes, 0, '');
   const now = domains.map(([, part]) => countIn(part) + (isHome(part) ? own : 0));
   return {
-    constraints: spreads.map(({ topologyKey, maxSkew, isHard, isDefault }) => ({ topologyKey, maxSkew, isHard, isDefault })),
+    constraints: spreads.map(({ topologyKey, maxSkew, isHard, isDefault }) => ({
+      topologyKey,
+      maxSkew,
+      isHard,
+      isDefault,
+    })),
     shown,
     least,
     skew: Math.max(0, ...now) - leastOf(now),
@@ -200,7 +216,9 @@ function levelsOf(nodes: readonly Judged[], spreads: readonly Spread[]): readonl
 
 function grouped(nodes: readonly Judged[], key: string): ReadonlyMap<string, readonly Judged[]> {
   const valueAt = (node: Judged) => labelOf(node, key) ?? '';
-  const groups = new Map([...new Set(nodes.map(valueAt))].sort().map((value) => [value, [] as Judged[]]));
+  const groups = new Map(
+    [...new Set(nodes.map(valueAt))].sort().map((value) => [value, [] as Judged[]]),
+  );
   for (const node of nodes) groups.get(valueAt(node))?.push(node);
   return groups;
 }
@@ -227,9 +245,16 @@ export function comparisonOf(
   profiles: readonly WrittenProfile[],
   wanted: readonly string[],
 ): Comparison {
-  const own = scheduler.configuration.profiles.find((one) => schedulerNameOf(one) === schedulerNameOf(pod.spec)) ?? profiles[0] ?? {};
+  const own =
+    scheduler.configuration.profiles.find(
+      (one) => schedulerNameOf(one) === schedulerNameOf(pod.spec),
+    ) ??
+    profiles[0] ??
+    {};
   // The third strategy is nothing without a shape.
-  const variants = (['LeastAllocated', 'MostAllocated'] as const).map((strategy) => tuned(own, { strategy }));
+  const variants = (['LeastAllocated', 'MostAllocated'] as const).map((strategy) =>
+    tuned(own, { strategy }),
+  );
   const written = new Map<string, WrittenProfile>();
   for (const one of [own, ...profiles, ...variants]) {
     const name = `${schedulerNameOf(one)}, ${strategyOf(one).type ?? 'LeastAllocated'}`;
@@ -248,7 +273,11 @@ export function comparisonOf(
     name,
     sides: sides
       .flatMap(({ byName }) => byName.get(name) ?? [])
-      .map(({ wasAsked, refusals, score }) => ({ wasAsked, refusals: refusals.slice(0, 1), score })),
+      .map(({ wasAsked, refusals, score }) => ({
+        wasAsked,
+        refusals: refusals.slice(0, 1),
+        score,
+      })),
   }));
   return {
     choices,

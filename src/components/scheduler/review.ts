@@ -1,6 +1,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import { keyOf } from '../../kube/api';
 import type { KubeObject, Node, Pod } from '../../kube/types';
+import type { ClusterWorld, Past } from '../contract';
 import { schedulerNameOf } from './configuration';
 import {
   filterFor,
@@ -13,10 +14,9 @@ import {
   tiedIn,
 } from './sim/algorithm';
 import { LISTED, NO_NODES, placePod, putNode, snapshotOf } from './sim/nodeCache';
+import { profileFor } from './sim/plugins';
 import { requestsOf } from './sim/podRequests';
 import type { NodeInfo, NodeReview, Review, SchedulerState, Snapshot } from './types';
-import type { ClusterWorld, Past } from '../contract';
-import { profileFor } from './sim/plugins';
 
 /**
  * A search, done again for somebody who watches: by the scheduler's own functions, and with what it has no time for.

@@ -11,6 +11,7 @@ import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import type { PanelProps, Side } from '../../panel';
 import type { Board, Tried } from '../board';
+import { sayRefusal } from '../refusalWords';
 import { boardTexts, podName } from './boardTexts';
 import { Demands } from './Demands';
 import { FailedMessage, useLink } from './FailedMessage';
@@ -19,7 +20,6 @@ import { Packing } from './Packing';
 import { Profiles } from './Profiles';
 import { QueueStrip } from './QueueStrip';
 import { Topology } from './Topology';
-import { sayRefusal } from '../refusalWords';
 
 /** The scheduler's board: one pod, what each node is to it, and who else waits. Only this file knows the run. */
 
@@ -39,10 +39,31 @@ export default function BoardPanel({ instant, size, variant, side }: PanelProps)
   const board = useAsked('schedulingBoard', { pod: wanted, search }, side);
   const isWide = size.width >= WIDE * (variant === 'projector' ? 1.5 : 1);
   return (
-    <section className="board" aria-label={words.title} data-wide={isWide} data-busy={board === undefined}>
+    <section
+      className="board"
+      aria-label={words.title}
+      data-wide={isWide}
+      data-busy={board === undefined}
+    >
       {board?.pod === null && <p className="board-empty">{words.noPods}</p>}
-      {board?.pod && <PodBoard board={board} pod={board.pod} side={side} lang={lang} onChoose={choose} onSearch={setSearch} />}
-      {board && <QueueStrip board={board} now={Math.ceil(instant.at / TICK) * TICK} lang={lang} onChoose={choose} />}
+      {board?.pod && (
+        <PodBoard
+          board={board}
+          pod={board.pod}
+          side={side}
+          lang={lang}
+          onChoose={choose}
+          onSearch={setSearch}
+        />
+      )}
+      {board && (
+        <QueueStrip
+          board={board}
+          now={Math.ceil(instant.at / TICK) * TICK}
+          lang={lang}
+          onChoose={choose}
+        />
+      )}
     </section>
   );
 }
@@ -50,11 +71,16 @@ export default function BoardPanel({ instant, size, variant, side }: PanelProps)
 /** The pod that the page has selected last; it stays while something else is looked at. */
 function useChosenPod() {
   const { store } = useOrrery();
-  const selected = useOrreryState(({ selection }) => /^pod\/(.+)$/.exec(nameOfSelection(selection) ?? '')?.[1]);
+  const selected = useOrreryState(
+    ({ selection }) => /^pod\/(.+)$/.exec(nameOfSelection(selection) ?? '')?.[1],
+  );
   const [kept, keep] = useState(selected ?? '');
   if (selected !== undefined && selected !== kept) keep(selected);
   // The inspector is not opened for it: it would lie over the answer.
-  const choose = useCallback((key: string) => select(store, { kind: 'entity', id: `pod/${key}` }), [store]);
+  const choose = useCallback(
+    (key: string) => select(store, { kind: 'entity', id: `pod/${key}` }),
+    [store],
+  );
   return [kept, choose] as const;
 }
 
@@ -65,10 +91,17 @@ function useOtherBranch(side: Side) {
 }
 
 /** `isPast`: it is about an attempt, and has the same answer at every later moment. */
-function useAsked<Q extends QueryName>(name: Q, ask: Queries[Q]['ask'] & object, side: Side, isPast = false) {
+function useAsked<Q extends QueryName>(
+  name: Q,
+  ask: Queries[Q]['ask'] & object,
+  side: Side,
+  isPast = false,
+) {
   const other = useOtherBranch(side);
   const at = useOrreryState(({ beside }) => (other === undefined ? 0 : (beside?.at ?? 0)));
-  const moment = useOrreryState(({ instant }) => (isPast ? 0 : other === undefined ? instant.step : at));
+  const moment = useOrreryState(({ instant }) =>
+    isPast ? 0 : other === undefined ? instant.step : at,
+  );
   const key = JSON.stringify([useBranch(), other?.name, other?.actions.length, moment, ask]);
   const where = other && { beside: { actions: other.actions, at } };
   return useLatest(name, { ...ask, ...where }, key, useIsStill() ? 0 : PLAYING);
@@ -140,9 +173,15 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
           ))}
         </span>
       </div>
-      {!board.hasScheduler && !pod.spec.nodeName && <p className="board-note">{words.ofNobody(pod.spec.schedulerName ?? '')}</p>}
-      {attempts.length === 0 && pod.spec.nodeName && <p className="board-note">{words.cameBound(pod.spec.nodeName)}</p>}
-      {tab === 'matrix' && <MatrixTab {...asked} event={tried?.event} before={attempts[index - 1]?.event} />}
+      {!board.hasScheduler && !pod.spec.nodeName && (
+        <p className="board-note">{words.ofNobody(pod.spec.schedulerName ?? '')}</p>
+      )}
+      {attempts.length === 0 && pod.spec.nodeName && (
+        <p className="board-note">{words.cameBound(pod.spec.nodeName)}</p>
+      )}
+      {tab === 'matrix' && (
+        <MatrixTab {...asked} event={tried?.event} before={attempts[index - 1]?.event} />
+      )}
       {tab === 'packing' && <PackingTab {...asked} onChoose={onChoose} />}
       {tab === 'topology' && <TopologyTab {...asked} />}
       {tab === 'profiles' && <ProfilesTab {...asked} event={tried?.event} />}
@@ -154,11 +193,18 @@ function Chooser({ board: { choices, pods }, pod, lang, onChoose, onSearch }: Po
   const words = boardTexts[lang];
   const [search, setSearch] = useState('');
   const own = { key: keyOf(pod), node: pod.spec.nodeName ?? '' };
-  const all = choices.first.some(({ key }) => key === own.key) ? choices.first : [own, ...choices.first];
+  const all = choices.first.some(({ key }) => key === own.key)
+    ? choices.first
+    : [own, ...choices.first];
   const more = choices.count - choices.first.length;
   return (
     <>
-      <select className="mono" aria-label={words.pod} value={own.key} onChange={({ target }) => onChoose(target.value)}>
+      <select
+        className="mono"
+        aria-label={words.pod}
+        value={own.key}
+        onChange={({ target }) => onChoose(target.value)}
+      >
         {all.map(({ key, node }) => (
           <option key={key} value={key}>{`${podName(key)} · ${node || 'Pending'}`}</option>
         ))}
@@ -218,24 +264,39 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
         </p>
       )}
       <p className="board-outcome">
-        {wording.length === 0 && <b>{words.found(sheet.feasible, sheet.asked, isTried ? sheet.node : '')}</b>}
+        {wording.length === 0 && (
+          <b>{words.found(sheet.feasible, sheet.asked, isTried ? sheet.node : '')}</b>
+        )}
         {wording.length > 0 && isTried && <b className="board-failed">FailedScheduling</b>}{' '}
-        {wording.length === 0 && sheet.asked < names.length && words.unasked(names.length - sheet.asked)}{' '}
+        {wording.length === 0 &&
+          sheet.asked < names.length &&
+          words.unasked(names.length - sheet.asked)}{' '}
         {changes !== null && words.since(changes)}
       </p>
       {wording.length > 0 && <FailedMessage wording={wording} link={link} />}
       {preemption !== null && (
         <p className="board-note" data-victims>
           {words.preempts(preemption.node, sheet.pod.spec.priority ?? 0)}{' '}
-          {preemption.victims.map((one) => `${podName(keyOf(one))} (${words.priority(one.spec.priority ?? 0)})`).join(', ')}
+          {preemption.victims
+            .map((one) => `${podName(keyOf(one))} (${words.priority(one.spec.priority ?? 0)})`)
+            .join(', ')}
         </p>
       )}
-      {names.length === 0 ? <Nothing answer={sheet} lang={lang} /> : <Matrix review={sheet} link={link} lang={lang} height={ROWS} outlined={outlined} />}
+      {names.length === 0 ? (
+        <Nothing answer={sheet} lang={lang} />
+      ) : (
+        <Matrix review={sheet} link={link} lang={lang} height={ROWS} outlined={outlined} />
+      )}
     </>
   );
 });
 
-const PackingTab = memo(function PackingTab({ pod, side, lang, onChoose }: TabProps & Pick<PodBoardProps, 'onChoose'>) {
+const PackingTab = memo(function PackingTab({
+  pod,
+  side,
+  lang,
+  onChoose,
+}: TabProps & Pick<PodBoardProps, 'onChoose'>) {
   const floor = useAsked('schedulingFloor', { pod }, side);
   if (!floor?.names.length) return <Nothing answer={floor} lang={lang} />;
   return <Packing floor={floor} lang={lang} onChoose={onChoose} />;

@@ -1,5 +1,11 @@
 import { requirementsOf } from '../../../kube/labelSelectors';
-import type { NodeSelectorTerm, Pod, PodAffinity, PodAffinityTerm, Requirement } from '../../../kube/types';
+import type {
+  NodeSelectorTerm,
+  Pod,
+  PodAffinity,
+  PodAffinityTerm,
+  Requirement,
+} from '../../../kube/types';
 import type { Lang } from '../../../store/view';
 import { printAmount, refusalTexts, shortKey } from '../refusalWords';
 import { requestsOf } from '../sim/podRequests';
@@ -46,29 +52,44 @@ export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
   const words = boardTexts[lang];
   const { spec } = pod;
   const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
-  const ofNodes = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) => printAll([...matchExpressions, ...matchFields]);
+  const ofNodes = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
+    printAll([...matchExpressions, ...matchFields]);
   const ofPods = (rules: PodAffinity | undefined, say: typeof words.near) => {
     const one = ({ labelSelector = {}, topologyKey }: PodAffinityTerm) =>
       say(printAll(requirementsOf(labelSelector)) || '*', shortKey(topologyKey));
     return [
       ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(one),
-      ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) => words.prefers(one(podAffinityTerm))),
+      ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) =>
+        words.prefers(one(podAffinityTerm)),
+      ),
     ];
   };
   const byPlugin: Readonly<Record<string, readonly string[]>> = {
-    NodeResourcesFit: Object.entries(requestsOf(pod).requests).map(([resource, amount]) => `${resource} ${printAmount(resource, amount)}`),
+    NodeResourcesFit: Object.entries(requestsOf(pod).requests).map(
+      ([resource, amount]) => `${resource} ${printAmount(resource, amount)}`,
+    ),
     NodeAffinity: [
       printAll(requirementsOf({ matchLabels: spec.nodeSelector ?? {} })),
-      (nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []).map(ofNodes).join(refusalTexts[lang].or),
-      ...(nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ preference }) => words.prefers(ofNodes(preference))),
+      (nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [])
+        .map(ofNodes)
+        .join(refusalTexts[lang].or),
+      ...(nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+        ({ preference }) => words.prefers(ofNodes(preference)),
+      ),
     ],
     TaintToleration: (spec.tolerations ?? [])
       // Admission gives these two to every pod.
-      .filter(({ key = '', effect }) => effect !== 'NoExecute' || !/^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key))
+      .filter(
+        ({ key = '', effect }) =>
+          effect !== 'NoExecute' || !/^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key),
+      )
       .map(({ key, value }) => words.tolerates(shortKey(key || '*') + (value ? `=${value}` : ''))),
-    NodePorts: spec.containers.flatMap(({ ports = [] }) => ports.map(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : ''))),
+    NodePorts: spec.containers.flatMap(({ ports = [] }) =>
+      ports.map(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : '')),
+    ),
     VolumeBinding: (spec.volumes ?? []).map(({ persistentVolumeClaim: claim }) =>
-      claim instanceof Object && 'claimName' in claim ? `pvc ${claim.claimName}` : ''),
+      claim instanceof Object && 'claimName' in claim ? `pvc ${claim.claimName}` : '',
+    ),
     PodTopologySpread: (spec.topologySpreadConstraints ?? []).map((one) => {
       const said = words.spread(shortKey(one.topologyKey), one.maxSkew);
       return one.whenUnsatisfiable === 'DoNotSchedule' ? said : words.prefers(said);
@@ -77,7 +98,9 @@ export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
     DefaultPreemption: [spec.priority ? words.priority(spec.priority) : ''],
   };
   return new Map(
-    Object.entries(byPlugin).flatMap(([plugin, texts]) => texts.filter((text) => text !== '').map((text) => [text, plugin] as const)),
+    Object.entries(byPlugin).flatMap(([plugin, texts]) =>
+      texts.filter((text) => text !== '').map((text) => [text, plugin] as const),
+    ),
   );
 }
 

@@ -1,6 +1,15 @@
 import { type D3DragEvent, drag } from 'd3-drag';
 import { select } from 'd3-selection';
-import { type KeyboardEvent, type RefObject, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type RefObject,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import type { Lang } from '../../../store/view';
 import type { Box, Extent, Floor } from '../nodeViews';
 import { printAmount, sayRefusal } from '../refusalWords';
@@ -35,7 +44,9 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
   const { names } = floor;
   const { columns, isDense } = plan;
   const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
-  const rows = isDense ? Math.min(plan.rows - first, Math.ceil(HEIGHT / plan.height) + 1) : plan.rows;
+  const rows = isDense
+    ? Math.min(plan.rows - first, Math.ceil(HEIGHT / plan.height) + 1)
+    : plan.rows;
   const marks = useMemo(
     () =>
       between(first * plan.columns, (first + rows) * plan.columns).flatMap((i) => {
@@ -61,7 +72,8 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
   });
 
   function onKeyDown(event: KeyboardEvent): void {
-    const from = active < 0 ? null : { row: Math.floor(active / columns), column: active % columns };
+    const from =
+      active < 0 ? null : { row: Math.floor(active / columns), column: active % columns };
     const page = Math.max(1, Math.floor(HEIGHT / plan.height));
     const to = moved(event, from, { rows: plan.rows, columns, page });
     if (to === null && (event.key !== 'Escape' || from === null)) return;
@@ -80,7 +92,12 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
     <div className="verdicts">
       {ruler}
       <div className="board-chips">
-        <button ref={handle} type="button" className="board-tile mono" onClick={() => list.current?.focus()}>
+        <button
+          ref={handle}
+          type="button"
+          className="board-tile mono"
+          onClick={() => list.current?.focus()}
+        >
           {podName(floor.tile[0])}: {printExtent(floor.tile[1])}
         </button>
         <span>{words.feasibleOf(floor.feasible, names.length)}</span>
@@ -102,17 +119,33 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
             const { x, y } = currentTarget.getBoundingClientRect();
             pickAt({ x: clientX - x, y: clientY - y });
           }}
-          onScroll={({ currentTarget }) => setScrolled(Math.floor(currentTarget.scrollTop / plan.height))}
+          onScroll={({ currentTarget }) =>
+            setScrolled(Math.floor(currentTarget.scrollTop / plan.height))
+          }
         >
           <div aria-hidden="true" style={{ height: plan.rows * plan.height }}>
-            {isDense ? <Painted marks={marks} top={first * plan.height} {...size} /> : <Drawn marks={marks} {...size} />}
+            {isDense ? (
+              <Painted marks={marks} top={first * plan.height} {...size} />
+            ) : (
+              <Drawn marks={marks} {...size} />
+            )}
           </div>
           {told.map((i) => {
             const one = itemAt(floor.boxes, i);
             return (
               one && (
                 // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus and names its active node
-                <div key={one.name} id={`${id}${i}`} role="option" aria-selected={i === active} aria-posinset={i + 1} aria-setsize={names.length} aria-label={`${one.name}: ${verdict(one)}`} data-node={one.name} style={placeOf(plan, i)}>
+                <div
+                  key={one.name}
+                  id={`${id}${i}`}
+                  role="option"
+                  aria-selected={i === active}
+                  aria-posinset={i + 1}
+                  aria-setsize={names.length}
+                  aria-label={`${one.name}: ${verdict(one)}`}
+                  data-node={one.name}
+                  style={placeOf(plan, i)}
+                >
                   {!isDense && (
                     <>
                       <span className="mono">{one.name}</span>
@@ -125,12 +158,17 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
           })}
         </div>
         {carried && (
-          <span className="board-tile board-carried mono" style={{ left: carried.x, top: carried.y }}>
+          <span
+            className="board-tile board-carried mono"
+            style={{ left: carried.x, top: carried.y }}
+          >
             {podName(floor.tile[0])}
           </span>
         )}
       </div>
-      <p className="look">{words.axes} {isDense ? words.denseLegend : words.floorLegend}</p>
+      <p className="look">
+        {words.axes} {isDense ? words.denseLegend : words.floorLegend}
+      </p>
     </div>
   );
 }
@@ -165,7 +203,9 @@ function tileAt(marks: readonly Mark[], at: Point): string | undefined {
   const within = (reach: number) =>
     marks.findLast(
       ({ pod, x, y, width, height }) =>
-        pod !== '' && Math.abs(at.x - x - width / 2) <= width / 2 + reach && Math.abs(at.y - y - height / 2) <= height / 2 + reach,
+        pod !== '' &&
+        Math.abs(at.x - x - width / 2) <= width / 2 + reach &&
+        Math.abs(at.y - y - height / 2) <= height / 2 + reach,
     );
   return (within(0) ?? within(REACH))?.pod;
 }
@@ -228,5 +268,12 @@ function Painted({ marks, width, height, top }: Picture & { readonly top: number
     return () => themes.disconnect();
   }, [marks, top]);
   const ratio = window.devicePixelRatio;
-  return <canvas ref={canvas} width={width * ratio} height={height * ratio} style={{ top, width, height }} />;
+  return (
+    <canvas
+      ref={canvas}
+      width={width * ratio}
+      height={height * ratio}
+      style={{ top, width, height }}
+    />
+  );
 }

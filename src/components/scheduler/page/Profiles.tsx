@@ -35,10 +35,22 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
       return {
         className: 'ng-result',
         'data-chosen': isBest,
-        children: one.score === null ? <span className="ng-said">{unscored(one)}</span> : <ScoreBar score={one.score} best={best} tie={isBest && tied.length > 1 ? words.tie : ''} />,
+        children:
+          one.score === null ? (
+            <span className="ng-said">{unscored(one)}</span>
+          ) : (
+            <ScoreBar
+              score={one.score}
+              best={best}
+              tie={isBest && tied.length > 1 ? words.tie : ''}
+            />
+          ),
       };
     });
-    return { 'data-node': name, cells: [{ className: 'ng-name mono', children: <span>{name}</span> }, ...cells] };
+    return {
+      'data-node': name,
+      cells: [{ className: 'ng-name mono', children: <span>{name}</span> }, ...cells],
+    };
   }
 
   const picked = itemAt(rows, cursor?.row ?? -1);
@@ -48,7 +60,12 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
       <div className="board-sides" style={isNarrow ? undefined : { gridTemplateColumns: columns }}>
         <span />
         {[...sides.entries()].map(([i, { name }]) => (
-          <select key={i} aria-label={words.side(i + 1)} value={name} onChange={({ target }) => onSides(sides.map((one) => one.name).with(i, target.value))}>
+          <select
+            key={i}
+            aria-label={words.side(i + 1)}
+            value={name}
+            onChange={({ target }) => onSides(sides.map((one) => one.name).with(i, target.value))}
+          >
             {choices.map((one) => (
               <option key={one}>{one}</option>
             ))}
@@ -60,7 +77,10 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
         className="board-both"
         head={[
           { className: 'ng-name', children: words.node },
-          ...sides.map(({ tied }) => ({ className: 'ng-result', children: <b className="ng-said">{words.takes(tied)}</b> })),
+          ...sides.map(({ tied }) => ({
+            className: 'ng-result',
+            children: <b className="ng-said">{words.takes(tied)}</b>,
+          })),
         ]}
         columns={columns}
         count={rows.ends.length}
@@ -77,7 +97,11 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
             <b>
               {picked?.name}: {sides[i]?.name}
             </b>
-            {one.score === null ? <p>{unscored(one)}</p> : <ScoreTable score={one.score} lang={lang} />}
+            {one.score === null ? (
+              <p>{unscored(one)}</p>
+            ) : (
+              <ScoreTable score={one.score} lang={lang} />
+            )}
           </div>
         ))}
       </div>

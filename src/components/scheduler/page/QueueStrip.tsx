@@ -30,7 +30,12 @@ export const QueueStrip = memo(function QueueStrip({ board, now, lang, onChoose 
         <b>{words.lanes[name]}</b> {count}
         {first.map((one, i) => (
           <div key={one.key} className="board-waiting">
-            <button type="button" className="mono" aria-pressed={one.key === shown} onClick={() => onChoose(one.key)}>
+            <button
+              type="button"
+              className="mono"
+              aria-pressed={one.key === shown}
+              onClick={() => onChoose(one.key)}
+            >
               {podName(one.key)}
             </button>
             {say(one, first[i - 1])}
@@ -61,7 +66,9 @@ export const QueueStrip = memo(function QueueStrip({ board, now, lang, onChoose 
     return (
       <>
         {gate !== null && <p>{sayRefusal(gate, lang)}</p>}
-        <p>{before && sayWakings(before, lang) === wakes ? words.wakesAlike : words.wakes(wakes)}</p>
+        <p>
+          {before && sayWakings(before, lang) === wakes ? words.wakesAlike : words.wakes(wakes)}
+        </p>
         {until !== null && <p>{words.atTheLatest(Math.ceil(left))}</p>}
       </>
     );
@@ -73,11 +80,19 @@ export const QueueStrip = memo(function QueueStrip({ board, now, lang, onChoose 
         <div key={scheduler}>
           <p className="label">{words.queueOf(scheduler)}</p>
           {!isWorking && <p className="board-note">{words.idle}</p>}
-          <ul>{LANES.map((name) => lane(name, lanes[name], (one, before) => waits(name, one, before)))}</ul>
+          <ul>
+            {LANES.map((name) =>
+              lane(name, lanes[name], (one, before) => waits(name, one, before)),
+            )}
+          </ul>
         </div>
       ))}
       {board.unowned.count > 0 && (
-        <ul>{lane('unowned', board.unowned, ({ schedulerName }) => <p>schedulerName: {schedulerName}</p>)}</ul>
+        <ul>
+          {lane('unowned', board.unowned, ({ schedulerName }) => (
+            <p>schedulerName: {schedulerName}</p>
+          ))}
+        </ul>
       )}
     </div>
   );

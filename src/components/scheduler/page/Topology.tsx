@@ -28,7 +28,9 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
   const nameOf = ({ key, name }: Branch) => (key === '' ? name : `${shortKey(key)}=${name || '–'}`);
   const isOver = ({ skew }: Branch) => skew !== null && skew > (rule?.maxSkew ?? 0);
   const verdict = ({ key, feasible, nodes, refusals }: Branch) =>
-    key === '' ? refusals.map((one) => sayRefusal(one, lang)).join('; ') || words.fits : words.feasibleOf(feasible, nodes);
+    key === ''
+      ? refusals.map((one) => sayRefusal(one, lang)).join('; ') || words.fits
+      : words.feasibleOf(feasible, nodes);
 
   function lineAt(row: number): Line {
     const branch = itemAt(tree.branches, row) as Branch; // the grid asks for no others
@@ -38,7 +40,9 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
         <span className="board-count">{count + Number(isHome)}</span>
         <span className="board-pods" data-countable={span <= COUNTABLE}>
           <i style={{ width: share(count), backgroundSize: `${100 / (count || 1)}%` }} />
-          {(isHome || (skew !== null && skew + tree.least > count)) && <i data-own={isHome} style={{ width: share(1) }} />}
+          {(isHome || (skew !== null && skew + tree.least > count)) && (
+            <i data-own={isHome} style={{ width: share(1) }} />
+          )}
           {skew !== null && <i data-line style={{ left: share(line) }} />}
         </span>
       </>
@@ -51,35 +55,60 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
       cells: [
         { className: 'ng-name mono', 'aria-expanded': isOpen ?? undefined, children: name },
         { className: 'ng-result', children: pods },
-        { className: 'ng-result board-skew', children: isOver(branch) ? `${skew} > ${rule?.maxSkew}` : skew },
-        ...(isNarrow ? [] : [{ className: 'ng-result', children: <span className="ng-said">{verdict(branch)}</span> }]),
+        {
+          className: 'ng-result board-skew',
+          children: isOver(branch) ? `${skew} > ${rule?.maxSkew}` : skew,
+        },
+        ...(isNarrow
+          ? []
+          : [
+              {
+                className: 'ng-result',
+                children: <span className="ng-said">{verdict(branch)}</span>,
+              },
+            ]),
       ],
     };
   }
 
   const picked = itemAt(tree.branches, cursor?.row ?? -1);
-  const heads = [words.domain, rule ? words.counted : words.allPods, words.skewHere, words.allFilters];
+  const heads = [
+    words.domain,
+    rule ? words.counted : words.allPods,
+    words.skewHere,
+    words.allFilters,
+  ];
   return (
     <div className="verdicts">
       {ruler}
       <div className="board-chips mono">
         {[...tree.constraints.entries()].map(([i, { topologyKey, maxSkew, isHard }]) => (
-          <button key={i} type="button" aria-pressed={i === tree.shown} onClick={() => onConstraint(i)}>
+          <button
+            key={i}
+            type="button"
+            aria-pressed={i === tree.shown}
+            onClick={() => onConstraint(i)}
+          >
             {`${shortKey(topologyKey)}, maxSkew ${maxSkew}, ${isHard ? 'DoNotSchedule' : 'ScheduleAnyway'}`}
           </button>
         ))}
       </div>
       <p className="board-outcome">
-        {rule === undefined ? words.noSpread : (
+        {rule === undefined ? (
+          words.noSpread
+        ) : (
           <>
-            <b>{words.skewNow(tree.skew)}</b> {rule.isHard ? words.hard(line) : words.soft} {rule.isDefault && words.byDefault}
+            <b>{words.skewNow(tree.skew)}</b> {rule.isHard ? words.hard(line) : words.soft}{' '}
+            {rule.isDefault && words.byDefault}
           </>
         )}
       </p>
       <NodeGrid
         label={words.tabs.topology}
         className="board-tree"
-        head={heads.slice(0, isNarrow ? 3 : 4).map((children) => ({ className: 'ng-result', children }))}
+        head={heads
+          .slice(0, isNarrow ? 3 : 4)
+          .map((children) => ({ className: 'ng-result', children }))}
         columns={`${Math.min(isNarrow ? 12 : 20, tree.longest * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
         count={tree.branches.ends.length}
         lineAt={lineAt}
@@ -95,7 +124,9 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
       <p className="ng-why" aria-live="polite">
         {picked && (
           <>
-            <b>{nameOf(picked)}:</b> {verdict(picked)}. {picked.skew !== null && words.skewSum(picked.skew + tree.least, tree.least, picked.skew)}
+            <b>{nameOf(picked)}:</b> {verdict(picked)}.{' '}
+            {picked.skew !== null &&
+              words.skewSum(picked.skew + tree.least, tree.least, picked.skew)}
           </>
         )}
       </p>

@@ -19,21 +19,25 @@ export const boardTexts = {
     pod: 'Pod',
     search: 'Narrow the list',
     more: (count: number) => `${count} more`,
-    noPods: 'There is no pod at this moment. Play on, or apply one: each node’s verdict on it will stand here.',
+    noPods:
+      'There is no pod at this moment. Play on, or apply one: each node’s verdict on it will stand here.',
     noNodes: 'There is no node to ask.',
     asItIsNow: 'the cluster as it is now',
     attempt: (index: number, count: number) => `attempt ${index} of ${count}`,
     earlier: 'Earlier attempt',
     later: 'Later attempt',
     goTo: (time: string) => `go to ${time}`,
-    ofNobody: (name: string) => `No scheduler is called ${name}: the pod stays Pending, without any event. Here the default profile judges it.`,
+    ofNobody: (name: string) =>
+      `No scheduler is called ${name}: the pod stays Pending, without any event. Here the default profile judges it.`,
     cameBound: (node: string) => `No scheduler of this run chose ${node} for it.`,
     untried: 'It has not been tried. This is what a search would find now.',
-    found: (feasible: number, asked: number, node: string) => `${feasible} of ${nodes(asked)} feasible${node && `: it goes to ${node}`}.`,
+    found: (feasible: number, asked: number, node: string) =>
+      `${feasible} of ${nodes(asked)} feasible${node && `: it goes to ${node}`}.`,
     unasked: (count: number) => `${count} more not asked.`,
     since: ({ came, went, turned }: Changes) =>
       `Since the attempt before: ${listed(came && `${nodes(came)} came`, went && `${nodes(went)} went`, turned && `verdicts changed on ${nodes(turned)}`) || 'no verdict has changed'}.`,
-    preempts: (node: string, priority: number) => `With priority ${priority} it makes room on ${node}. Victims:`,
+    preempts: (node: string, priority: number) =>
+      `With priority ${priority} it makes room on ${node}. Victims:`,
     demands: 'What the pod asks for',
     noDemands: 'The pod asks for nothing.',
     priority: (value: number) => `priority ${value}`,
@@ -44,8 +48,15 @@ export const boardTexts = {
     spread: (key: string, skew: number) => `spread by ${key}, maxSkew ${skew}`,
     queueOf: (name: string) => `Queue of ${name}`,
     idle: 'It does not run, or does not hold its lease: nobody is tried.',
-    lanes: { active: 'active', backoff: 'back-off', unschedulable: 'unschedulable', gated: 'gated', unowned: 'in no queue' },
-    backsOff: (left: string, whole: string, attempts: number) => `${left} s of ${whole} s left, after attempt ${attempts}`,
+    lanes: {
+      active: 'active',
+      backoff: 'back-off',
+      unschedulable: 'unschedulable',
+      gated: 'gated',
+      unowned: 'in no queue',
+    },
+    backsOff: (left: string, whole: string, attempts: number) =>
+      `${left} s of ${whole} s left, after attempt ${attempts}`,
     wakes: (events: string) => `may wake on: ${events || 'no event'}`,
     wakesAlike: 'may wake on the same',
     atTheLatest: (seconds: number) => `at the latest in ${seconds} s`,
@@ -68,14 +79,17 @@ export const boardTexts = {
     isHere: 'it is here',
     feasibleOf: (feasible: number, all: number) => `fits on ${feasible} of ${nodes(all)}`,
     whyNotHere: 'Why not here?',
-    carry: 'Why not here? Drag this pod or any tile onto a node, or pick a node with a click or the arrow keys.',
+    carry:
+      'Why not here? Drag this pod or any tile onto a node, or pick a node with a click or the arrow keys.',
     whyNot: (node: string) => `Why not ${node}?`,
     wouldFitOn: (node: string) => `It would fit on ${node}.`,
     runsOn: (node: string) => `It is on ${node}.`,
     notAgain: 'It would not be placed there now:',
-    room: (pods: number, free: string) => `Free beside ${pods === 1 ? '1 other pod' : `${pods} other pods`}: ${free}.`,
+    room: (pods: number, free: string) =>
+      `Free beside ${pods === 1 ? '1 other pod' : `${pods} other pods`}: ${free}.`,
     axes: 'Width is cpu, height is memory.',
-    floorLegend: 'Tiles are requests, long dashes their limits; the dotted corner is free. Shaded nodes refuse the pod.',
+    floorLegend:
+      'Tiles are requests, long dashes their limits; the dotted corner is free. Shaded nodes refuse the pod.',
     denseLegend: 'Tiles are requests. Shaded nodes refuse the pod.',
     domain: 'domain',
     counted: 'pods that count',
@@ -87,9 +101,11 @@ export const boardTexts = {
     hard: (most: number) => `With this pod a domain may have ${most}, up to the line.`,
     soft: 'Fuller domains only score less; none is refused.',
     byDefault: 'The pod does not ask for this: it is the scheduler’s default.',
-    skewSum: (here: number, least: number, skew: number) => `${here} with the pod here − ${least} as the global minimum = skew ${skew}.`,
+    skewSum: (here: number, least: number, skew: number) =>
+      `${here} with the pod here − ${least} as the global minimum = skew ${skew}.`,
     side: (index: number) => `Profile ${index}`,
-    takes: (tied: readonly string[]) => tied.length > 1 ? `draws one of ${tied.length}` : `takes ${tied[0] ?? 'none'}`,
+    takes: (tied: readonly string[]) =>
+      tied.length > 1 ? `draws one of ${tied.length}` : `takes ${tied[0] ?? 'none'}`,
   },
   ko: {
     title: '스케줄러 보드',
@@ -104,14 +120,17 @@ export const boardTexts = {
     earlier: '이전 시도',
     later: '다음 시도',
     goTo: (time: string) => `${time} 시점으로`,
-    ofNobody: (name: string) => `이름이 ${name}인 스케줄러가 없어서 이벤트도 없이 Pending으로 남아요. 여기서는 기본 프로파일로 판정해요.`,
+    ofNobody: (name: string) =>
+      `이름이 ${name}인 스케줄러가 없어서 이벤트도 없이 Pending으로 남아요. 여기서는 기본 프로파일로 판정해요.`,
     cameBound: (node: string) => `노드(${node})를 고른 것은 이 실행의 스케줄러가 아니에요.`,
     untried: '시도한 적이 없어요. 지금 찾는다면 나올 결과예요.',
-    found: (feasible: number, asked: number, node: string) => `노드 ${asked}개 중 ${feasible}개가 가능해요.${node && ` ${node}에 배치해요.`}`,
+    found: (feasible: number, asked: number, node: string) =>
+      `노드 ${asked}개 중 ${feasible}개가 가능해요.${node && ` ${node}에 배치해요.`}`,
     unasked: (count: number) => `나머지 ${count}개에는 묻지 않았어요.`,
     since: ({ came, went, turned }: Changes) =>
       `이전 시도 이후: ${listed(came && `노드 ${came}개 추가`, went && `노드 ${went}개 삭제`, turned && `노드 ${turned}개의 판정이 바뀜`) || '바뀐 판정 없음'}.`,
-    preempts: (node: string, priority: number) => `우선순위(${priority})가 더 높아서 ${node}에 자리를 만들어요. 밀려나는 파드:`,
+    preempts: (node: string, priority: number) =>
+      `우선순위(${priority})가 더 높아서 ${node}에 자리를 만들어요. 밀려나는 파드:`,
     demands: '파드의 요구',
     noDemands: '파드가 아무것도 요구하지 않아요.',
     priority: (value: number) => `우선순위 ${value}`,
@@ -122,8 +141,15 @@ export const boardTexts = {
     spread: (key: string, skew: number) => `${key}별 분산, maxSkew ${skew}`,
     queueOf: (name: string) => `${name}의 큐`,
     idle: '멈췄거나 리스가 없어서 아무 파드도 시도하지 않아요.',
-    lanes: { active: '활성', backoff: '백오프', unschedulable: '배치 불가', gated: '게이트', unowned: '어느 큐에도 없음' },
-    backsOff: (left: string, whole: string, attempts: number) => `${whole}초 중 ${left}초 남음, ${attempts}번 시도함`,
+    lanes: {
+      active: '활성',
+      backoff: '백오프',
+      unschedulable: '배치 불가',
+      gated: '게이트',
+      unowned: '어느 큐에도 없음',
+    },
+    backsOff: (left: string, whole: string, attempts: number) =>
+      `${whole}초 중 ${left}초 남음, ${attempts}번 시도함`,
     wakes: (events: string) => `깨울 수 있는 일: ${events || '없음'}`,
     wakesAlike: '깨울 수 있는 일: 위와 같음',
     atTheLatest: (seconds: number) => `늦어도 ${seconds}초 뒤`,
@@ -146,14 +172,16 @@ export const boardTexts = {
     isHere: '지금 여기에 있음',
     feasibleOf: (feasible: number, all: number) => `노드 ${all}개 중 ${feasible}개에 배치 가능`,
     whyNotHere: '왜 여기는 안 될까요?',
-    carry: '왜 여기는 안 될까요? 이 파드나 다른 타일을 노드로 끌어 보세요. 클릭이나 방향키로 노드를 골라도 돼요.',
+    carry:
+      '왜 여기는 안 될까요? 이 파드나 다른 타일을 노드로 끌어 보세요. 클릭이나 방향키로 노드를 골라도 돼요.',
     whyNot: (node: string) => `왜 ${node}에는 안 될까요?`,
     wouldFitOn: (node: string) => `${node}에 들어갈 수 있어요.`,
     runsOn: (node: string) => `지금 ${node}에 있어요.`,
     notAgain: '지금이라면 거기에 배치되지 않아요:',
     room: (pods: number, free: string) => `다른 파드 ${pods}개를 빼고 남은 자리: ${free}.`,
     axes: '너비는 cpu, 높이는 memory예요.',
-    floorLegend: '타일은 request, 긴 파선은 limit, 점선 모서리는 빈자리예요. 음영이 있는 노드는 파드를 거절해요.',
+    floorLegend:
+      '타일은 request, 긴 파선은 limit, 점선 모서리는 빈자리예요. 음영이 있는 노드는 파드를 거절해요.',
     denseLegend: '타일은 request예요. 음영이 있는 노드는 파드를 거절해요.',
     domain: '도메인',
     counted: '세는 파드',
@@ -165,8 +193,10 @@ export const boardTexts = {
     hard: (most: number) => `한 도메인에 이 파드를 포함해 ${most}개, 선까지만 둘 수 있어요.`,
     soft: '파드가 많은 도메인은 점수만 낮아지고 거절되지는 않아요.',
     byDefault: '파드의 요구가 아니라 스케줄러의 기본값이에요.',
-    skewSum: (here: number, least: number, skew: number) => `여기에 두면 ${here}개 − 전체 최솟값 ${least}개 = skew ${skew}.`,
+    skewSum: (here: number, least: number, skew: number) =>
+      `여기에 두면 ${here}개 − 전체 최솟값 ${least}개 = skew ${skew}.`,
     side: (index: number) => `프로파일 ${index}`,
-    takes: (tied: readonly string[]) => tied.length > 1 ? `${tied.length}개 중 추첨` : `선택: ${tied[0] ?? '없음'}`,
+    takes: (tied: readonly string[]) =>
+      tied.length > 1 ? `${tied.length}개 중 추첨` : `선택: ${tied[0] ?? '없음'}`,
   },
 };

@@ -39,7 +39,12 @@ export function planOf({ names, pods }: Floor, room: number, em: number): Plan {
 }
 
 export function placeOf({ columns, width, height }: Plan, index: number) {
-  return { left: (index % columns) * width, top: Math.floor(index / columns) * height, width, height };
+  return {
+    left: (index % columns) * width,
+    top: Math.floor(index / columns) * height,
+    width,
+    height,
+  };
 }
 
 interface Look {
@@ -80,13 +85,21 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
   const { left, top } = placeOf(plan, index);
   const [wide, high] = [plan.width - 2 * INSET, plan.height - plan.above - plan.below];
   const across = (cpu: number) => Math.round(Math.min(wide, (FILLED * wide * cpu) / floor.most[0]));
-  const up = (memory: number) => Math.round(Math.min(high, (FILLED * high * memory) / floor.most[1]));
+  const up = (memory: number) =>
+    Math.round(Math.min(high, (FILLED * high * memory) / floor.most[1]));
   let used: Extent = [0, 0];
   const mark = (kind: Mark['kind'], [cpu, memory]: Extent, pod = ''): Mark => {
     const least = pod === '' ? 0 : THINNEST;
     const width = Math.max(least, across(used[0] + cpu) - across(used[0]));
     const height = Math.max(least, up(used[1] + memory) - up(used[1]));
-    return { kind, pod, width, height, x: left + INSET + across(used[0]), y: top + plan.above + high - up(used[1]) - height };
+    return {
+      kind,
+      pod,
+      width,
+      height,
+      x: left + INSET + across(used[0]),
+      y: top + plan.above + high - up(used[1]) - height,
+    };
   };
   const overhang = (requests: Extent, [cpu, memory]: Extent) =>
     !plan.isDense && (cpu > requests[0] || memory > requests[1])
@@ -100,13 +113,18 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
   }
   if (!plan.isDense) marks.push(mark('free', freeOf(box)));
   const [key, requests, limits] = floor.tile;
-  if (box.name === floor.home) marks.push(...overhang(requests, limits), mark('home', requests, key));
+  if (box.name === floor.home)
+    marks.push(...overhang(requests, limits), mark('home', requests, key));
   else marks.push(mark(isOpen ? 'fits' : 'refused', requests, key));
   return marks;
 }
 
 export function freeOf({ allocatable, tiles }: Box): Extent {
-  const free = (axis: 0 | 1) => Math.max(0, tiles.reduce((rest, [, requests]) => rest - requests[axis], allocatable[axis]));
+  const free = (axis: 0 | 1) =>
+    Math.max(
+      0,
+      tiles.reduce((rest, [, requests]) => rest - requests[axis], allocatable[axis]),
+    );
   return [free(0), free(1)];
 }
 
