@@ -51,6 +51,8 @@ const VISITS = [
     test: /src\/ui\/(?![wW]hy|card|asking|axis)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$/,
     priority: 3,
   },
+  // Home and a lesson that is only watched do nothing to a run.
+  { name: 'verbs', test: /src\/scenario\/packing\.ts$/, priority: 2.5 },
   { name: 'Lesson', test: /app\/lesson\/LessonPage\.tsx$/, priority: 2 },
   {
     name: 'Stage',
@@ -62,6 +64,7 @@ const VISITS = [
     test: /components\/etcd\/page\/(?:RingFigure|RaftPanel|LogPanel)\.tsx$/,
     priority: 1,
   },
+  { name: 'laboratoryFigure', test: /laboratory\/page\/StoresFigure\.tsx$/, priority: 1.5 },
   { name: 'laboratoryPanel', test: /laboratory\/page\/Laboratory(?:Panel|Bar)\.tsx$/, priority: 1 },
   // Small things that are asked for one by one pack better together.
   {

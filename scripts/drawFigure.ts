@@ -16,6 +16,7 @@ import { drawCluster } from '../src/components/apiserver/page/drawCluster';
 import { layoutOverview } from '../src/components/apiserver/page/overviewLayout';
 import type { Figure, FigureProps } from '../src/components/panel';
 import { figureOf } from '../src/components/panels';
+import type { HeadStart } from '../src/player/headStart';
 import { InProcessPlayer } from '../src/player/inProcess';
 import { Film, type Shot } from '../src/player/paced';
 import type { Scenario } from '../src/scenario/types';
@@ -28,15 +29,19 @@ import type { Lang } from '../src/store/view';
 
 type Drawn = Extract<Picture, { kind: 'figure' }>['drawn'];
 
+export function beginningOf(scenario: Scenario): Promise<HeadStart> {
+  return new InProcessPlayer().headStart({ scenario, seed: scenario.seed, actions: [] });
+}
+
 /** null = the lesson has no figure, or its first step does not come in its run. */
-export async function firstPictureOf(scenario: Scenario): Promise<Drawn | null> {
+export async function firstPictureOf(
+  scenario: Scenario,
+  { scenes: [scene = null] }: HeadStart,
+): Promise<Drawn | null> {
   const figure = figureOf(scenario.figure ?? '');
   const show = scenario.lesson[0]?.scene?.show;
   if (figure === null || show === undefined) return null;
   const { default: Figure } = await figure.load();
-  const player = new InProcessPlayer();
-  await player.load({ scenario, seed: scenario.seed, actions: [] });
-  const scene = await player.query('scene', { step: 0 });
   if (scene === null) return null;
   const shot = new Film(scene, 0).shot(Number.POSITIVE_INFINITY);
   const draw = async (lang: Lang): Promise<Drawn[Lang]> => {

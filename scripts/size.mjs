@@ -132,4 +132,7 @@ for (const [what, [its, shown]] of Object.entries(OPENS)) {
   );
 }
 for (const component of components) say(`${component} alone`, ownOf(component), BUDGETS.component);
+const starts = readdirSync(ASSETS).filter((name) => name.endsWith('.json'));
+const [longest] = starts.sort((one, other) => sizeOf([other]) - sizeOf([one]));
+say(`${longest}, the largest head start of a lesson (data)`, [longest]);
 for (const name of scripts.filter(isLibrary)) say(`${name}, a library fetched on demand`, [name]);

@@ -5,7 +5,7 @@ import { figureOf, panelOf } from '../components/panels';
 import { beginEarly } from '../player/workerPlayer';
 import { fetchPanelCode } from '../ui/panelCode';
 import { FIRST_LESSON } from './gallery/lessonPath';
-import { shipped } from './gallery/shipped';
+import { fetchHeadStart, shipped } from './gallery/shipped';
 
 /**
  * The entry, and small for that reason: what the address asks for is on its way before the page's own code has come,
@@ -33,6 +33,7 @@ async function prepare(id: string): Promise<void> {
   const scenario = await shipped.read(id);
   if (scenario === null) return;
   foresee({ scenario, seed: scenario.seed, actions: [] });
+  ask(fetchHeadStart(scenario));
   // A guess at what the link will be read as; who guesses wrong fetches the other page a little later.
   const figure = /[?&](?!step|seed|lang|theme|f=)/.test(window.location.hash)
     ? null
@@ -49,6 +50,6 @@ async function prepare(id: string): Promise<void> {
   }
 }
 
-function ask(coming: Promise<unknown>): void {
-  coming.catch(() => undefined);
+function ask(coming: Promise<unknown> | null): void {
+  coming?.catch(() => undefined);
 }

@@ -1,6 +1,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { panelOf } from '../components/panels';
+import { withHeadStart } from '../player/headStart';
 import { createPlayer } from '../player/workerPlayer';
 import { readDone, writeDone } from '../store/done';
 import type { Place } from '../store/place';
@@ -13,7 +14,7 @@ import { fetchTheRest } from '../ui/later';
 import { fetchPanelCode } from '../ui/panelCode';
 import { App } from './App';
 import { createLibrary } from './gallery/library';
-import { shipped } from './gallery/shipped';
+import { fetchHeadStart, shipped } from './gallery/shipped';
 import { browserClock } from './playback/drawingLoop';
 import { rememberLesson, rememberStop } from './playback/remembering';
 import { createSession, type Session } from './playback/session';
@@ -30,7 +31,7 @@ const shelf = () => window.localStorage;
 const store = createOrreryStore(firstView(), readDone(shelf));
 const session = createSession({
   store,
-  createPlayer,
+  createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
   clock: browserClock,
   onLessonStop() {
     address.keepMoment();

@@ -3,7 +3,9 @@ import { partsOf, type ViewObject } from '../components/list';
 import { observe, viewEvent } from '../components/observe';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { EventPace } from './eventPace';
+import type { HeadStart } from './headStart';
 import type { Inquiry } from './inquiry';
+import { PENDING } from './lesson';
 import { type Cursor, OpenRun } from './openRun';
 import { changes } from './patch';
 import { nextTask, type Place, Runs } from './runs';
@@ -58,6 +60,24 @@ export class InProcessPlayer implements Player {
     const run = await this.begin(input, { at: 'start', branch: 'A', others: {}, breaks: [] });
     while (!run.isComplete) run.grow();
     return this.frameAt(run.find('start', this.cursor), true);
+  }
+
+  /** Computes as much of a run as the first two steps of its lesson need. */
+  async headStart(input: RunInput): Promise<HeadStart> {
+    const run = await this.begin(input, { at: 'start', branch: 'A', others: {}, breaks: [] });
+    const hasScenes = input.scenario.figure !== null;
+    // Beside the panels, Next plays the run itself.
+    const first = hasScenes ? [0, 1] : [0];
+    while (!first.every((step) => run.hasStep(step))) run.grow();
+    const frame = this.frameAt(run.find({ lessonStep: 0 }, this.cursor), true);
+    // How much more has been computed depends on the machine, and is left out.
+    return {
+      frame: { ...frame, end: { ...frame.end, step: frame.step } },
+      steps: run.view.lesson.steps.map((step, i) => (first.includes(i) ? step : PENDING)),
+      scenes: hasScenes
+        ? await Promise.all(first.map((step) => this.query('scene', { step })))
+        : [],
+    };
   }
 
   /** Computes a run until another one is opened; if it is the same one, what there is by then is taken over. */

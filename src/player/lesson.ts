@@ -38,7 +38,13 @@ function placeOf(history: History, ref: MomentRef): Found | null {
   return { at, step: history.stepAt(at) };
 }
 
-const PENDING: ResolvedStep = { at: null, step: null, facts: {}, reveal: null, isPending: true };
+export const PENDING: ResolvedStep = {
+  at: null,
+  step: null,
+  facts: {},
+  reveal: null,
+  isPending: true,
+};
 
 /**
  * The steps of a lesson in a run that grows. What has been found once is not looked for again: the numbers of a
@@ -72,7 +78,7 @@ function ownFacts(facts: LessonStep['facts']): LessonStep['facts'] {
   return Object.fromEntries(Object.entries(facts).filter(([, { branch }]) => branch === undefined));
 }
 
-function isWhole({ facts, ask }: LessonStep, found: ResolvedStep): boolean {
+export function isWhole({ facts, ask }: LessonStep, found: ResolvedStep): boolean {
   const hasReveal = ask?.reveal == null || found.reveal !== null;
   return found.at !== null && hasReveal && Object.keys(facts).every((name) => name in found.facts);
 }

@@ -3,7 +3,7 @@ import { viewEvent } from '../components/observe';
 import type { SimEvent } from '../kernel/types';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import type { History } from './history';
-import { GrowingLesson, LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';
+import { GrowingLesson, isWhole, LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';
 import type { Runs } from './runs';
 import type { BreakHit, BreakSpec, Failure, Opening, RunView, SeekTarget } from './types';
 
@@ -82,6 +82,13 @@ export class OpenRun {
     const stop = this.lesson.steps(false)[step]?.at ?? null;
     const hasFlights = this.input.scenario.lesson[step]?.scene?.fly.length !== 0;
     return stop !== null && this.history.computedUntil >= stop + (hasFlights ? LONGEST_FLIGHT : 0);
+  }
+
+  /** Whether its numbers are known as well, and when its question is answered. */
+  hasStep(step: number): boolean {
+    const [written, found] = [this.input.scenario.lesson[step], this.lesson.steps(false)[step]];
+    if (this.isComplete || written === undefined || found === undefined) return true;
+    return isWhole(written, found) && this.hasScene(step);
   }
 
   /** Goes on to the next branch when one has been computed. */

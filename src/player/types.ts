@@ -131,6 +131,8 @@ export interface Listener {
   onGrown(run: RunView): void;
   /** The worker was replaced; this is what it shows now, at the same place. */
   onRestarted(frame: Frame): void;
+  /** The run was shown by its head start, and then no player could open it. */
+  onFailed?(error: unknown): void;
 }
 
 /** What a step of a lesson shows, all at once: it is played without asking the run again. */

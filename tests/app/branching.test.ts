@@ -237,7 +237,7 @@ describe('branches in links', () => {
     session.renameBranch('C', '둘째');
     await session.dropBranch('B');
     const { branches } = store.getState();
-    const { link } = await parseLink(await formatLink(linkOf(store.getState())));
+    const { link } = await parseLink(await formatLink(await linkOf(store.getState())));
     const { branches: read, findings } = unpackBranches(link.view.actions, scenario);
     expect(findings).toEqual([]);
     const forest = openingForest(scenario, 'en', read, link.view.branch);
@@ -252,7 +252,7 @@ describe('branches in links', () => {
     await session.act([stop('e5')]);
     await session.dropBranch('B');
     await session.compareWith('A');
-    const { link } = await parseLink(await formatLink(linkOf(store.getState())));
+    const { link } = await parseLink(await formatLink(await linkOf(store.getState())));
     const { branches: read } = unpackBranches(link.view.actions, scenario);
     const forest = openingForest(scenario, 'en', read, link.view.branch);
     expect([forest.current, link.view.beside]).toEqual(['C', 'A']);

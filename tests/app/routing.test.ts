@@ -105,14 +105,14 @@ describe('the link of a moment', () => {
 
   it('says the moment and what is selected, and leaves defaults out', async () => {
     const store = await standing('#/s/minority-leader?t=1s');
-    expect(await formatLink(linkOf(store.getState()))).toBe(
+    expect(await formatLink(await linkOf(store.getState()))).toBe(
       '#/s/minority-leader?t=4.106s&f=etcd/e1',
     );
   });
 
   it('keeps a language, a theme and a seed that the link had', async () => {
     const store = await standing('#/s/minority-leader?t=1s&seed=7&lang=ko&theme=projector');
-    expect(await formatLink(linkOf(store.getState()))).toBe(
+    expect(await formatLink(await linkOf(store.getState()))).toBe(
       '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e1&lang=ko&theme=projector',
     );
   });

@@ -1,3 +1,4 @@
+import type { HeadStart } from '../../player/headStart';
 import type { Scenario } from '../../scenario/types';
 import { later } from '../../ui/later';
 import type { Picture, Shelf } from './library';
@@ -6,7 +7,7 @@ import type { Picture, Shelf } from './library';
 
 const folder = '../../../public/scenarios';
 const files = allLater(
-  import.meta.glob<Scenario>('../../../public/scenarios/*.yaml', { import: 'default' }),
+  import.meta.glob<{ default: Scenario; headStart?: string }>('../../../public/scenarios/*.yaml'),
 );
 const pictures = allLater(
   import.meta.glob<Picture>('../../../public/scenarios/*.yaml', {
@@ -14,15 +15,32 @@ const pictures = allLater(
     import: 'default',
   }),
 );
+/** Not by id: somebody's own document may have that of a shipped one. */
+const headStarts = new WeakMap<Scenario, string | Promise<HeadStart>>();
 const catalogue = later(() => import('./catalogue'));
 const texts = later(async () => allLater((await import('./written')).written));
 
 export const shipped: Shelf = {
   entries: async () => (await catalogue()).catalogue,
-  read: async (id) => (await files[`${folder}/${id}.yaml`]?.()) ?? null,
+  async read(id) {
+    const file = await files[`${folder}/${id}.yaml`]?.();
+    if (file?.headStart !== undefined && !headStarts.has(file.default))
+      headStarts.set(file.default, file.headStart);
+    return file?.default ?? null;
+  },
   picture: async (id) => (await pictures[`${folder}/${id}.yaml`]?.()) ?? null,
   text: async (id) => (await (await texts())[`${folder}/${id}.yaml`]?.()) ?? null,
 };
+
+/** null = it has none, or none can be had now. */
+export function fetchHeadStart(scenario: Scenario): Promise<HeadStart> | null {
+  const known = headStarts.get(scenario) ?? null;
+  if (typeof known !== 'string') return known;
+  if (!navigator.onLine) return null;
+  const coming = fetch(known).then((answer) => answer.json());
+  headStarts.set(scenario, coming);
+  return coming;
+}
 
 function allLater<T>(loads: Readonly<Record<string, () => Promise<T>>>) {
   return Object.fromEntries(Object.entries(loads).map(([path, load]) => [path, later(load)]));

@@ -37,7 +37,7 @@ export function LessonPage() {
   const next = useNextLesson();
   const onEnd = useRef(() => {});
   onEnd.current = async () => {
-    const here = await formatLink(linkOf(store.getState()));
+    const here = await formatLink(await linkOf(store.getState()));
     if (next !== null)
       changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: here } });
     window.location.hash = next === null ? '/' : `/s/${next.id}`;

@@ -150,6 +150,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
             }));
             courier?.goOn();
           },
+          onFailed: (error) => ticket === opened && onError(error),
           onRestarted: (again) => {
             if (ticket !== opened) return;
             showFrame(store, again, null);

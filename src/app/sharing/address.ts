@@ -1,6 +1,5 @@
 import { ENGINE, formatLink, type Link, parseLink } from '../../link/link';
 import type { SeekTarget } from '../../player/types';
-import { packBranches } from '../../scenario/packing';
 import type { Forest } from '../../store/branches';
 import { ownBranches } from '../../store/branches';
 import type { Mismatch } from '../../store/place';
@@ -152,10 +151,11 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
 
   /** The link of what stands still on the stage, with its proof. */
   async function provenLink(): Promise<Link> {
-    const link = linkOf(store.getState());
+    const state = store.getState();
     // A lesson's step is the same wherever it is opened: it needs no proof.
-    if (link.view.t === undefined) return link;
-    const [{ fingerprint }, { way }] = await Promise.all([
+    if (state.place.page !== 'stage' || state.run === null) return linkOf(state);
+    const [link, { fingerprint }, { way }] = await Promise.all([
+      linkOf(state),
       session.query('fingerprint', {}),
       session.query('way', {}),
     ]);
@@ -209,14 +209,12 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       if (bar.location.hash !== written) await new Promise((resolve) => setTimeout(resolve, 0));
       await arriving;
     },
-    reseed(seed) {
-      const { route, view } = linkOf(store.getState());
+    async reseed(seed) {
+      const { route, view } = await linkOf(store.getState());
       // What belongs to this very run stays behind: the moment, what was marked in it, what was done.
       const { t: _t, k: _k, seed: _seed, bookmarks: _marks, bookmarkNames: _names, ...rest } = view;
       const isDefault = store.getState().run?.input.scenario.seed === seed;
-      void formatLink({ route, view: isDefault ? rest : { ...rest, seed } }).then((hash) => {
-        bar.location.hash = hash;
-      });
+      bar.location.hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
     },
     async linkOfMoment() {
       session.pause();
@@ -271,7 +269,7 @@ function runName(input: unknown, { list, current }: Forest): string | null {
 }
 
 /** What a link made from here says. Defaults are left out, so that an untouched scenario has a short link. */
-export function linkOf(state: State): Link {
+export async function linkOf(state: State): Promise<Link> {
   const { place, run, instant, selection, view } = state;
   const { bookmarks } = state.marks;
   if (run === null || place.page === 'gallery' || place.page === 'opening')
@@ -302,7 +300,7 @@ export function linkOf(state: State): Link {
       ...(focus !== null && { focus }),
       ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
       ...(view.free && { free: true as const }),
-      ...branchesOf(state),
+      ...(await branchesOf(state)),
       ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(({ at }) => at) }),
       ...(bookmarks.some(({ label }) => label !== '') && {
         bookmarkNames: bookmarks.map(({ label }) => label),
@@ -312,14 +310,16 @@ export function linkOf(state: State): Link {
 }
 
 /** Branches that were grown here; the scenario's own need no mention, nor does the one that opens. */
-function branchesOf({ run, branches, beside }: State): Partial<Link['view']> {
+async function branchesOf({ run, branches, beside }: State): Promise<Partial<Link['view']>> {
   const scenario = run?.input.scenario;
   if (scenario === undefined) return {};
   const own = new Map(ownBranches(scenario, 'en').map(({ name, actions }) => [name, actions]));
   const grown = branches.list.filter(
     ({ name, actions, parent }) => parent !== null && own.get(name) !== actions,
   );
-  const actions = packBranches(grown, own.size);
+  // It knows every verb and lies with them: whoever has done something has it already.
+  const packing = grown.length === 0 ? null : await import('../../scenario/packing');
+  const actions = packing?.packBranches(grown, own.size);
   const opens = own.size === 0 ? (grown.at(-1)?.name ?? 'A') : 'A';
   const split = beside?.name ?? null;
   return {

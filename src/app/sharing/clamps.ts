@@ -1,4 +1,3 @@
-import { namedEntities, namedKinds } from '../../components/list';
 import type { LinkView } from '../../link/link';
 import type { Scenario } from '../../scenario/types';
 import type { Forest } from '../../store/branches';
@@ -13,7 +12,7 @@ interface Clamped {
 }
 
 /** The nearest that there is, and what was asked for instead. `forest` = the branches that the link opens with. */
-export function clamp(view: LinkView, scenario: Scenario, forest: Forest): Clamped {
+export async function clamp(view: LinkView, scenario: Scenario, forest: Forest): Promise<Clamped> {
   const { t, step, focus, branch, beside, ...rest } = view;
   const clamps: Clamp[] = [];
   const note = (part: Clamp['part'], asked: string, instead: string) =>
@@ -32,7 +31,7 @@ export function clamp(view: LinkView, scenario: Scenario, forest: Forest): Clamp
   } else if (step !== undefined) note('step', String(step), '');
 
   if (focus !== undefined) {
-    if (isThere(focus, scenario, forest)) fitting.focus = focus;
+    if (await isThere(focus, scenario, forest)) fitting.focus = focus;
     else note('f', focus.replace(/^\w+\//, ''), '');
   }
   const letters = forest.list.map(({ name }) => name);
@@ -48,7 +47,12 @@ export function clamp(view: LinkView, scenario: Scenario, forest: Forest): Clamp
 }
 
 /** Some kinds of entities are known before the run; whatever else a link may name, the run will tell. */
-function isThere(focus: string, { cluster, timeline }: Scenario, { list }: Forest): boolean {
+async function isThere(
+  focus: string,
+  { cluster, timeline }: Scenario,
+  { list }: Forest,
+): Promise<boolean> {
+  const { namedEntities, namedKinds } = await import('../../components/list');
   const [kind = '', name = ''] = focus.split('/');
   const done = [...timeline, ...list.flatMap(({ actions }) => actions)].map(({ action }) => action);
   return !namedKinds().includes(kind) || namedEntities(cluster, done).includes(`${kind}/${name}`);

@@ -21,7 +21,7 @@ export async function reloadHere(store: Store, address: Address): Promise<void> 
     // A run that broke proves nothing, but it still knows where it stood.
     const link =
       state.playback.state === 'broken'
-        ? linkOf(state)
+        ? await linkOf(state)
         : await address.linkOfMoment().catch(() => linkOf(state));
     const hash = await formatLink(link);
     const { keysOpen, paletteOpen, shareOpen } = state.view;

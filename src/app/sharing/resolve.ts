@@ -117,7 +117,7 @@ async function stage(
 ): Promise<Resolution> {
   const { branches, findings } = await readBranches(asks.actions, scenario);
   const grown = openingForest(scenario, asks.lang ?? 'en', branches, undefined);
-  const { view, clamps } = clamp(asks, scenario, grown);
+  const { view, clamps } = await clamp(asks, scenario, grown);
   const forest = { ...grown, current: view.branch ?? grown.current };
   const found = findings.map(
     ({ message, remedy }): NoticedProblem => ({
