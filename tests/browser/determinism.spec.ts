@@ -47,10 +47,12 @@ function hashIn(what: TraceOf): Promise<string> {
   );
 }
 
-/** As everywhere: a laboratory's own seed every day, all three of them in the full run. */
+/** Every day one seed of a laboratory or of a whole cluster, all three of them in the full run. */
 function seedsHere(id: string): ReadonlySet<string> {
   const scenario = SHIPPED.find((one) => one.id === id);
-  return new Set(scenario === undefined ? [] : seedsOf(scenario).map(String));
+  if (scenario === undefined) return new Set();
+  const isLong = scenario.cluster.kube !== null && process.env.ORRERY_FULL !== '1';
+  return new Set((isLong ? [42] : seedsOf(scenario)).map(String));
 }
 
 for (const [name, bySeed] of Object.entries(hashes)) {

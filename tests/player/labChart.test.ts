@@ -136,12 +136,11 @@ describe.each(NAMES)('the charts of %s', (lane) => {
 
   test('keep their word: what can be set off happens, on a branch', async () => {
     const scenario = scenarioOf(lane);
-    const player = new InProcessPlayer();
     // One player for all: a branch shares with the run what was before it, as it does on the page.
-    const show = (actions: readonly UserAction[]) => player.load({ scenario, seed: SEED, actions });
+    const player = new InProcessPlayer();
     let fired = 0;
     for (let n = 0; n < 5; n += 1) {
-      const { end } = await show([]);
+      const { end } = await player.load({ scenario, seed: SEED, actions: [] });
       const step = drawInteger(SEED, 'fires', n, { min: 1, max: end.step });
       const { at } = await player.seek({ step });
       const before = new Map<string, ChartView>();
@@ -155,8 +154,12 @@ describe.each(NAMES)('the charts of %s', (lane) => {
           if (!one.enabled || !one.fireable || tried.has(`${chart.id} ${one.id}`)) continue;
           tried.add(`${chart.id} ${one.id}`);
           const action = { do: 'fire', target: entity, event: one.event } as Action;
-          await show([{ at: at + 1, action }]);
-          await player.seek({ at: at + 1 });
+          // What comes after that instant is not waited for.
+          await player.open(
+            { scenario, seed: SEED, actions: [{ at: at + 1, action }] },
+            { at: { at: at + 1 }, branch: 'B', others: { A: [] }, breaks: [], isPatient: true },
+            { onGrown() {}, onRestarted() {} },
+          );
           const after = await player.query('chart', { entity });
           fired += 1;
           // A request that has come to its end is forgotten.
@@ -168,6 +171,7 @@ describe.each(NAMES)('the charts of %s', (lane) => {
           }
         }
     }
+    player.close();
     expect(fired).toBeGreaterThan(0);
   }, 60_000);
 });

@@ -49,10 +49,18 @@ function drawIndexes(root: Layer, { columns, cell }: LogMarks): void {
 }
 
 function texts<T>(root: Layer, name: string, data: readonly T[], key: (item: T) => string) {
-  return root
-    .selectAll<SVGTextElement, T>(`text.${name}`)
-    .data(data, key)
+  return reusing(root.selectAll<SVGTextElement, T>(`text.${name}`), data, key)
     .join((enter) => enter.append('text').attr('class', name));
+}
+
+/** Joins by key, but after a far jump, which no mark outlasts, by position: to write on elements costs less than to make them. */
+function reusing<E extends SVGElement, T>(
+  all: Selection<E, T, SVGGElement, unknown>,
+  data: readonly T[],
+  key: (item: T) => string,
+) {
+  const drawn = new Set(all.data().map(key));
+  return data.some((item) => drawn.has(key(item))) ? all.data(data, key) : all.data(data);
 }
 
 function drawSlots(root: Layer, { slots, rows, fold, cell }: LogMarks): void {
@@ -128,9 +136,7 @@ function drawRows(root: Layer, { rows, width, heads }: LogMarks): void {
 }
 
 function drawCells(root: Layer, { cells, cell }: LogMarks): void {
-  const all = root
-    .selectAll<SVGGElement, CellMark>('g.cell')
-    .data(cells, ({ id }) => id)
+  const all = reusing(root.selectAll<SVGGElement, CellMark>('g.cell'), cells, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'plate').attr('rx', 2);

@@ -5,13 +5,13 @@ import { part } from '../../../ui/later';
 import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
 import type { LaneView } from '../laneView';
 import {
-  LINE,
   layoutPlane,
   missingWords,
   type PlaneMarks,
   type PointMark,
   type View,
 } from './planeLayout';
+import { LINE } from './sentences';
 import type { Shape } from './sentences';
 import type { CapTexts, Lang } from './texts';
 

@@ -1,6 +1,6 @@
 import { select } from 'd3-selection';
 import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
-import { LINE } from './planeLayout';
+import { LINE } from './sentences';
 import type { GroundMark, NodeMark, StripMarks } from './stripLayout';
 
 /** Two blades and two rings, pointing down, drawn around (0, 0). */

@@ -1,3 +1,4 @@
+import { breakLines, LINE, textWidth } from './sentences';
 import type { Tick } from '../../../ui/axis';
 import { shareTicks } from '../../../ui/axis';
 import type { LabPoint, LaneView } from '../laneView';
@@ -161,9 +162,6 @@ interface Box {
   readonly bottom: number;
 }
 
-export const LINE = 15;
-const LETTER = 6.2;
-const WIDE = 11.5;
 /** Names are broken between words into lines of this width, or of the smaller one where there is no room. */
 const MOST = 118;
 const WIDTHS = [MOST, 76];
@@ -241,22 +239,6 @@ function placesAway(x: number, y: number, lines: readonly string[]): readonly La
       })),
     ),
   );
-}
-
-/** Between words, as few lines as possible. */
-export function breakLines(title: string, most: number): readonly string[] {
-  const lines: string[] = [];
-  for (const word of title.split(' ')) {
-    const last = lines.at(-1);
-    if (last !== undefined && textWidth(`${last} ${word}`) <= most)
-      lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
-}
-
-function textWidth(text: string): number {
-  return [...text].reduce((all, letter) => all + (letter >= '\u1100' ? WIDE : LETTER), 0);
 }
 
 function box(left: number, top: number, width: number, height: number): Box {

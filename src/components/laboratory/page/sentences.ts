@@ -378,3 +378,25 @@ export type Shape = (typeof SHAPES)[number];
 export function shapeOf(position: number): Shape {
   return SHAPES[position % SHAPES.length] ?? 'circle';
 }
+
+/** Of small words in drawings, in pixels: the height of a line, the width of a Latin and of a Korean letter. */
+export const LINE = 15;
+const LETTER = 6.2;
+const WIDE = 11.5;
+
+/** Between words, as few lines as possible. */
+export function breakLines(title: string, most: number): readonly string[] {
+  const lines: string[] = [];
+  for (const word of title.split(' ')) {
+    const last = lines.at(-1);
+    if (last !== undefined && textWidth(`${last} ${word}`) <= most)
+      lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+export function textWidth(text: string): number {
+  return [...text].reduce((all, letter) => all + (letter >= '\u1100' ? WIDE : LETTER), 0);
+}
+

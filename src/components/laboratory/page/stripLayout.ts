@@ -1,6 +1,6 @@
 import type { NetworkView } from '../../network/types';
 import type { LabNodeView, LaneView } from '../laneView';
-import { breakLines } from './planeLayout';
+import { breakLines } from './sentences';
 import { sidesOf } from './sentences';
 import type { CapTexts } from './texts';
 
