@@ -44,8 +44,9 @@ export async function firstPictureOf(
   const { default: Figure } = await figure.load();
   if (scene === null) return null;
   const shot = new Film(scene, 0).shot(Number.POSITIVE_INFINITY);
+  const ever = new Set(scenario.lesson.flatMap((step) => step.scene?.show ?? []));
   const draw = async (lang: Lang): Promise<Drawn[Lang]> => {
-    const props = { ...shown(shot, show), lang, titles: scenario.titles };
+    const props = { ...shown(shot, show), ever, lang, titles: scenario.titles };
     return inTurn(() => ({
       wide: markupOf(Figure, { ...props, ...placeOf('wide', figure), variant: 'study' }),
       narrow: markupOf(Figure, { ...props, ...placeOf('narrow', figure), variant: 'article' }),

@@ -23,6 +23,7 @@ import { kubectlVerbs } from './kubectl/verbs';
 import { kubeletNames } from './kubelet/names';
 import { kubeletSeen } from './kubelet/observe';
 import type { KubeletView } from './kubelet/types';
+import { kubeletVerbs } from './kubelet/verbs';
 import type { LaneView, ReaderView } from './laboratory/laneView';
 import { laboratoryNames } from './laboratory/names';
 import { laboratorySeen } from './laboratory/observe';
@@ -34,7 +35,9 @@ import { networkVerbs } from './network/verbs';
 import { fireOf, processVerbs } from './process';
 import { schedulerNames } from './scheduler/names';
 import { schedulerSeen } from './scheduler/observe';
+import type { PlacementView } from './scheduler/placement';
 import type { SchedulerView } from './scheduler/types';
+import { schedulerVerbs } from './scheduler/verbs';
 import type { ClusterSpec } from './spec';
 import type { Action as ActionOf, AnyVerb, Deed, Offer, Scene, Text, VerbRecord } from './verb';
 
@@ -239,7 +242,9 @@ export const VERBS = [
   ...etcdVerbs,
   ...clientVerbs,
   ...laboratoryVerbs,
+  ...kubeletVerbs,
   ...kubectlVerbs,
+  ...schedulerVerbs,
 ] as const;
 
 /** A verb with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */
@@ -255,7 +260,7 @@ export type Verb = Action['do'];
  * replaced, never changed, so identity tells what moved. Times are absolute virtual microseconds.
  * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network` NetworkView
  * · `lamp` LampView; of a laboratory `lab/<lane>` LaneView and `network`; in a lesson's scenes also
- * `revisions` RevisionsView and `lab/<lane>/<client>` ReaderView.
+ * `revisions` RevisionsView, `placement` PlacementView and `lab/<lane>/<client>` ReaderView.
  */
 export type ViewObject =
   | MemberView
@@ -270,6 +275,7 @@ export type ViewObject =
   | ObjectView
   | ApiServerView
   | SchedulerView
+  | PlacementView
   | ControllersView
   | KubeletView
   | KubectlView;

@@ -30,8 +30,18 @@ export function check(scenario: Scenario): Finding[] {
     ...checkReferences(scenario),
     ...checkLesson(scenario),
     ...checkBranches(scenario),
+    ...checkChallenge(scenario),
     ...checkStage(scenario),
   ];
+}
+
+function checkChallenge({ closing, cluster, timeline }: Scenario): Finding[] {
+  const done = timeline.map(({ action }) => action);
+  return (closing?.deeds ?? []).flatMap(({ actions }, i) =>
+    actions.flatMap((action, j) =>
+      checkAction(action, knownIn(cluster, done), ['closing', 'deeds', i, 'actions', j]),
+    ),
+  );
 }
 
 /** Lanes and panels that this run has. */
@@ -335,6 +345,7 @@ function momentReferences(scenario: Scenario): Reference[] {
   scenario.lesson.forEach((step, i) => {
     addRef(step.stop, ['lesson', i, 'stop']);
     if (step.scene?.from != null) addRef(step.scene.from, ['lesson', i, 'from']);
+    for (const ref of step.scene?.through ?? []) addRef(ref, ['lesson', i, 'through']);
     step.scene?.clauses.forEach(({ when }, j) => {
       if (when !== null) addRef(when, ['lesson', i, 'clauses', j, 'when']);
     });

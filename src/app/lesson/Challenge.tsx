@@ -1,4 +1,6 @@
 import './end.css';
+import type { Action } from '../../components/list';
+import { obstacleToActing } from '../../store/acting';
 import { ownDeeds } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -9,6 +11,8 @@ import { Words } from './Sentence';
 export default function Challenge() {
   const lang = useOrreryState(({ view }) => view.lang);
   const task = useOrreryState(({ run }) => run?.input.scenario.closing?.challenge);
+  const deeds = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
+  const canAct = useOrreryState(obstacleToActing) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   const { session } = useOrrery();
   // A deed shows nothing until time goes on.
@@ -16,10 +20,29 @@ export default function Challenge() {
     (state) => state.playback.state === 'paused' && ownDeeds(state).length > 0,
   );
   if (task === undefined) return null;
+  async function attempt(at: number | null, actions: readonly Action[]): Promise<void> {
+    if (at !== null) {
+      session.step({ at });
+      await session.settled();
+    }
+    await session.act(actions);
+    session.play();
+  }
   return (
     <p className="challenge" role="status" lang={lang}>
       <strong>{texts[lang].tryIt}</strong>{' '}
       <Words segments={renderNarration(task[lang], facts, lang)} lang={lang} />
+      {deeds?.map(({ label, at, actions }) => (
+        <button
+          key={label.en}
+          type="button"
+          className="btn deed"
+          disabled={!canAct && at === null}
+          onClick={() => void attempt(at, actions)}
+        >
+          {label[lang]}
+        </button>
+      ))}
       <span className={isHeld ? 'go-on' : 'go-on unneeded'}>
         {texts[lang].paused}{' '}
         <button type="button" className="btn primary" onClick={() => session.play()}>

@@ -1,6 +1,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import { keyOf } from '../../kube/api';
 import type { KubeObject, Node, Pod } from '../../kube/types';
+import { schedulerNameOf } from './configuration';
 import {
   filterFor,
   findFeasibleNodes,
@@ -49,9 +50,11 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
   });
   return {
     pod,
+    schedulerName: schedulerNameOf(profile),
     requests: requestsOf(pod).requests,
     gate: gateOf(profile, pod),
     refused,
+    narrowedBy: found.narrowedBy,
     filters: filters.map(({ plugin, isSkipped }) => ({ plugin, isSkipped })),
     nodes,
     tied,

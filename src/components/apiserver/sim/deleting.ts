@@ -12,6 +12,7 @@ import type {
 } from '../../../kube/types';
 import { type Kind, withField } from '../kinds/kind';
 import { isEmptied } from '../kinds/namespaceKind';
+import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
 import type { InFlight, Reply, Verdict } from '../types';
 import type { ServerTurn } from './etcd';
 import { conflict, forbidden } from './status';
@@ -19,6 +20,7 @@ import { conflict, forbidden } from './status';
 /** How objects end: at once, after a grace period, or when the last finalizer has gone (registry/rest/delete.go, store.go). */
 
 interface DeleteOptions {
+  readonly dryRun?: readonly string[];
   readonly gracePeriodSeconds?: number;
   readonly propagationPolicy?: string;
   readonly orphanDependents?: boolean;
@@ -36,6 +38,11 @@ function optionsOf({ request, info }: InFlight): DeleteOptions {
   };
 }
 
+export function isDryRun(flight: InFlight): boolean {
+  const { query, verb } = flight.info;
+  return query.dryRun === 'All' || (verb === 'delete' && optionsOf(flight).dryRun?.[0] === 'All');
+}
+
 /** plugin/namespace/lifecycle, immortalNamespaces. */
 const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);
 
@@ -49,6 +56,8 @@ export function ending(
   const { name } = before.metadata;
   if (kind.kind === 'Namespace' && IMMORTAL.has(name))
     return forbidden(kind, name, 'this namespace may not be deleted');
+  if (kind.kind === 'PriorityClass' && SYSTEM_CLASSES.some((one) => one.name === name))
+    return forbidden(kind, name, 'this is a system priority class and cannot be deleted');
   const options = optionsOf(flight);
   const refused = unmet(kind, before, options);
   if (refused !== null) return refused;

@@ -2,6 +2,7 @@ import type { Micros } from '../../../kernel/types';
 import { isEnabled, isSince } from '../../../kube/release';
 import type { Container, Pod } from '../../../kube/types';
 import type { Backoff, Round, Why } from '../types';
+import { beginAsking } from './asking';
 import { environmentError } from './configMaps';
 import { newestOf, withContainer } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -16,6 +17,7 @@ import {
   USUAL_BYTES,
 } from './registry';
 import { programOf } from './software';
+import { cgroupOf } from './usage';
 
 /** How a container comes to run: it may have to wait, its image may have to be pulled, then it is created and started. */
 
@@ -209,11 +211,13 @@ export function endStart(turn: KubeletTurn, uid: string): void {
     name,
     image: fullReference(image),
     program: programOf(container, knownImage(state.spec.images, image)),
+    cgroup: cgroupOf(container),
     restarts: last === null ? 0 : last.restarts + 1,
     now,
     stream: `${self}/container`,
   });
   setMachine(turn, started);
+  beginAsking(turn, uid);
   setReason(turn, uid, name, null);
   const isShort = isSince(state.release, 35);
   const said = isShort

@@ -31,6 +31,7 @@ import {
   wantedTaints,
   zoneState,
 } from '../../../../src/components/controllers/sim/nodelifecycle';
+import { bestMatch } from '../../../../src/components/controllers/sim/persistentvolume';
 import { surplus } from '../../../../src/components/controllers/sim/podgc';
 import {
   deletionSeen,
@@ -63,6 +64,11 @@ import {
   take,
   workQueue,
 } from '../../../../src/kube/client/workqueue';
+import {
+  hasModes,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+} from '../../../../src/kube/storage';
 import { parseTime } from '../../../../src/kube/time';
 import type {
   Condition,
@@ -77,6 +83,9 @@ import type {
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
+  | 'claim'
+  | 'volume'
+  | 'volumes'
   | 'a'
   | 'allReplicaSetReplicas'
   | 'allZonesFullyDisrupted'
@@ -388,8 +397,41 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
   comparePodsForDeletion: ({ a, b, now }) => compareForDeletion(a, b, clockAt(now)).order,
   filterActivePods: ({ pods }) =>
     (pods as Pod[]).filter(isActive).map(({ metadata }) => metadata.name),
+  bestMatch: ({ volumes, claim }) =>
+    bestMatch(claimOf(claim), (volumes as In[]).map(volumeOf))?.metadata.name ?? null,
+  accessModesSatisfied: ({ volume, claim }) =>
+    hasModes(volumeOf({ accessModes: volume }), claimOf({ accessModes: claim })),
   expectations: ({ ttl, ops }) => expectationsOf(micros(ttl), ops),
 };
+
+function volumeOf({
+  name,
+  labels,
+  capacity,
+  claimUID,
+  class: storageClassName,
+  ...spec
+}: Record<string, unknown>) {
+  const claimRef = claimUID ? { name: 'another', uid: claimUID } : undefined;
+  return {
+    metadata: { name, labels },
+    spec: { ...spec, storageClassName, claimRef, capacity: { storage: capacity } },
+    status: { phase: claimUID ? 'Bound' : 'Available' },
+  } as unknown as PersistentVolume;
+}
+
+function claimOf({
+  storage,
+  matchLabels,
+  class: storageClassName,
+  ...spec
+}: Record<string, unknown>) {
+  const selector = { matchLabels: matchLabels ?? {} };
+  return {
+    metadata: { name: 'claim' },
+    spec: { ...spec, storageClassName, selector, resources: { requests: { storage } } },
+  } as unknown as PersistentVolumeClaim;
+}
 
 function withUid(pod: Pod): Pod {
   return { ...pod, metadata: { ...pod.metadata, uid: pod.metadata.name } };
