@@ -49,8 +49,9 @@ function drawIndexes(root: Layer, { columns, cell }: LogMarks): void {
 }
 
 function texts<T>(root: Layer, name: string, data: readonly T[], key: (item: T) => string) {
-  return reusing(root.selectAll<SVGTextElement, T>(`text.${name}`), data, key)
-    .join((enter) => enter.append('text').attr('class', name));
+  return reusing(root.selectAll<SVGTextElement, T>(`text.${name}`), data, key).join((enter) =>
+    enter.append('text').attr('class', name),
+  );
 }
 
 /** Joins by key, but after a far jump, which no mark outlasts, by position: to write on elements costs less than to make them. */
@@ -136,13 +137,14 @@ function drawRows(root: Layer, { rows, width, heads }: LogMarks): void {
 }
 
 function drawCells(root: Layer, { cells, cell }: LogMarks): void {
-  const all = reusing(root.selectAll<SVGGElement, CellMark>('g.cell'), cells, ({ id }) => id)
-    .join((enter) => {
+  const all = reusing(root.selectAll<SVGGElement, CellMark>('g.cell'), cells, ({ id }) => id).join(
+    (enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'plate').attr('rx', 2);
       group.append('text');
       return group;
-    });
+    },
+  );
   const groups = changed(all, `${cell.width} ${cell.height}`).call(attrs, {
     class: ({ odd, uncommitted }) =>
       `cell ${odd ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,

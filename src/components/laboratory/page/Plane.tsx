@@ -11,8 +11,8 @@ import {
   type PointMark,
   type View,
 } from './planeLayout';
-import { LINE } from './sentences';
 import type { Shape } from './sentences';
+import { LINE } from './sentences';
 import type { CapTexts, Lang } from './texts';
 
 export interface PlaneProps {

@@ -1,9 +1,16 @@
-import { breakLines, LINE, textWidth } from './sentences';
 import type { Tick } from '../../../ui/axis';
 import { shareTicks } from '../../../ui/axis';
 import type { LabPoint, LaneView } from '../laneView';
 import type { Shape } from './sentences';
-import { printCount, printMillis, printShare, SHAPES } from './sentences';
+import {
+  breakLines,
+  LINE,
+  printCount,
+  printMillis,
+  printShare,
+  SHAPES,
+  textWidth,
+} from './sentences';
 import type { PlaneTexts } from './texts';
 
 /** A plane with one measured point for each lane, in reference units. */

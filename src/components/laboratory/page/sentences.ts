@@ -399,4 +399,3 @@ export function breakLines(title: string, most: number): readonly string[] {
 export function textWidth(text: string): number {
   return [...text].reduce((all, letter) => all + (letter >= '\u1100' ? WIDE : LETTER), 0);
 }
-

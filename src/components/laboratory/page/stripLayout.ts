@@ -1,7 +1,6 @@
 import type { NetworkView } from '../../network/types';
 import type { LabNodeView, LaneView } from '../laneView';
-import { breakLines } from './sentences';
-import { sidesOf } from './sentences';
+import { breakLines, sidesOf } from './sentences';
 import type { CapTexts } from './texts';
 
 /** The nodes of a lane in a row, side by side of the cut, in reference units. */
