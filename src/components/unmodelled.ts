@@ -24,14 +24,50 @@ const TINY = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
 const GAPS: readonly Gap[] = [
   {
-    at: /^Pod\.spec\.volumes\.\d+\.persistentVolumeClaim\.claimName$/,
+    at: /^StorageClass\.provisioner$/,
+    unless: (name) => name === 'kubernetes.io/no-provisioner',
     en: (name) => [
-      `PersistentVolumeClaims are not modelled yet, so "${name}" is taken to be bound`,
-      'a real pod stays Pending without it',
+      `Provisioners are not modelled yet, so "${name}" makes and deletes no volumes`,
+      'a claim of this class stays Pending until you create a PersistentVolume for it',
     ],
     ko: (name) => [
-      `PersistentVolumeClaim은 아직 모델에 없어서 "${name}"도 바인딩된 것으로 쳐요`,
-      '실제 파드는 이것이 없으면 Pending에 머물러요',
+      `프로비저너는 아직 모델에 없어서 "${name}"도 볼륨을 만들거나 지우지 않아요`,
+      '이 클래스의 클레임은 PersistentVolume을 직접 만들 때까지 Pending에 머물러요',
+    ],
+  },
+  {
+    at: /^PersistentVolume\.spec\.csi\.driver$/,
+    en: (name) => [
+      `Attaching is not modelled yet, so a volume of "${name}" is mounted at once, even on two nodes`,
+      'a real ReadWriteOnce disk keeps the second pod waiting with a Multi-Attach error',
+    ],
+    ko: (name) => [
+      `볼륨 연결(attach)은 아직 모델에 없어서 "${name}" 볼륨이 노드 두 곳에서도 바로 마운트돼요`,
+      '실제 ReadWriteOnce 디스크라면 두 번째 파드는 Multi-Attach 오류로 기다려요',
+    ],
+  },
+  {
+    at: /^PersistentVolume\.spec\.persistentVolumeReclaimPolicy$/,
+    unless: (policy) => policy !== 'Recycle',
+    en: () => [
+      'Recycle is not modelled, so the volume stays Released',
+      'a real one is emptied and becomes Available again',
+    ],
+    ko: () => [
+      'Recycle은 모델에 없어서 볼륨이 Released에 머물러요',
+      '실제 볼륨은 비워진 뒤 다시 Available이 돼요',
+    ],
+  },
+  {
+    at: /^StorageClass\.allowVolumeExpansion$/,
+    unless: (value) => value !== 'true',
+    en: () => [
+      'Resizing is not modelled yet, so a claim that asks for more keeps its capacity',
+      'a real driver makes the volume grow',
+    ],
+    ko: () => [
+      '크기 조정은 아직 모델에 없어서 클레임이 더 요청해도 용량은 그대로예요',
+      '실제 드라이버는 볼륨을 키워요',
     ],
   },
   {

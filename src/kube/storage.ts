@@ -1,10 +1,11 @@
 import { keyOf } from './api';
-import { selects } from './labelSelectors';
+import { matches, selects } from './labelSelectors';
 import { unitsOf } from './quantity';
 import type {
   KubeObject,
   LabelSelector,
   Labels,
+  Node,
   NodeSelectorTerm,
   ObjectReference,
   Pod,
@@ -222,6 +223,13 @@ export function withClaim(
   const claimRef = { kind: claim.kind, namespace, name, uid, apiVersion: 'v1', resourceVersion };
   const named = { ...volume, spec: { ...volume.spec, claimRef } };
   return wasMeant ? named : annotated(named, { [BOUND_BY_CONTROLLER]: 'yes' });
+}
+
+/** Only labels are compared: a term that names the node in `matchFields` holds everywhere (CheckNodeAffinity). */
+export function reaches({ metadata }: Node, { spec }: PersistentVolume): boolean {
+  const holds = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
+    matchExpressions.length + matchFields.length > 0 && matches(matchExpressions, metadata.labels);
+  return spec.nodeAffinity?.required?.nodeSelectorTerms.some(holds) ?? true;
 }
 
 export function hasModes(volume: PersistentVolume, { spec }: PersistentVolumeClaim): boolean {

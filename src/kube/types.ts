@@ -228,6 +228,7 @@ export interface Container {
     readonly protocol?: string;
   }[];
   readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[];
+  readonly volumeDevices?: readonly { readonly name: string }[];
   readonly readinessProbe?: Probe;
   readonly livenessProbe?: Probe;
   readonly startupProbe?: Probe;

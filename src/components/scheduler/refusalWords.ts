@@ -67,9 +67,26 @@ function sayOperands(plugin: string, v: Values, lang: Lang): string | null {
       if ('pod' in v) return isHere ? words.runs(v) : words.runsIn(v, short('domain'));
       return isHere ? words.alone : words.aloneIn(short('domain'));
     }
+    case 'VolumeRestrictions':
+    case 'NodeVolumeLimits':
+    case 'VolumeBinding':
+    case 'VolumeZone':
+      return sayVolume(v, lang);
     default:
       return null;
   }
+}
+
+/** Operands of volumes name their sentence in `why`; those about a label have the operands of a requirement, too. */
+function sayVolume(v: Values, lang: Lang): string | null {
+  const words: Readonly<Record<string, (v: Values) => string>> = refusalTexts[lang].volumes;
+  const said = words[String(v.unfit === 'size' || v.unfit === 'taken' ? v.unfit : v.why)]?.(v);
+  if (said === undefined) return null;
+  return 'key' in v ? `${said}: ${sayRequirement(v, lang)}` : said;
+}
+
+function bytes(amount: unknown): string {
+  return printAmount('storage', Number(amount));
 }
 
 function sayShortage(v: Values, lang: Lang): string {
@@ -111,6 +128,26 @@ export const refusalTexts = {
     runsIn: (v: Values, domain: string) => `${v.pod} runs in ${domain}`,
     alone: 'runs no pod that it must be near',
     aloneIn: (domain: string) => `no pod that it must be near in ${domain}`,
+    volumes: {
+      noClaim: (v: Values) => `no claim ${v.claim}`,
+      deleting: (v: Values) => `claim ${v.claim} is being deleted`,
+      foreign: (v: Values) => `claim ${v.claim} was not made for this pod`,
+      lost: (v: Values) => `claim ${v.claim} has lost volume ${v.volume}`,
+      unbound: (v: Values) => `claim ${v.claim} has no volume yet`,
+      noClass: (v: Values) => `claim ${v.claim} has no volume, and there is no class ${v.class}`,
+      elsewhere: (v: Values) => `volume ${v.volume} is elsewhere`,
+      topology: (v: Values) => `class ${v.class} makes no volumes here`,
+      promised: (v: Values) => `claim ${v.claim} waits for a volume on ${v.node}`,
+      noVolume: (v: Values) => `no volume of class ${v.class} here for ${v.claim}`,
+      size: (v: Values) =>
+        `claim ${v.claim} wants ${bytes(v.request)}, ${v.volume} has ${bytes(v.capacity)}`,
+      taken: (v: Values) => `volume ${v.volume} belongs to another claim`,
+      unfit: (v: Values) => `volume ${v.volume} does not suit claim ${v.claim} (${v.unfit})`,
+      held: (v: Values) => `claim ${v.claim} is for one pod, and ${v.pod} has it`,
+      disk: (v: Values) => `disk ${v.disk} taken by ${v.pod}`,
+      limit: (v: Values) =>
+        `${v.driver}: ${v.used} of ${v.limit} volumes attached, wants ${v.request} more`,
+    },
   },
   ko: {
     cordoned: 'cordon 상태',
@@ -129,5 +166,25 @@ export const refusalTexts = {
     runsIn: (v: Values, domain: string) => `${domain}에 ${v.pod} 있음`,
     alone: '가까이 있어야 할 파드가 없음',
     aloneIn: (domain: string) => `가까이 있어야 할 파드가 ${domain}에 없음`,
+    volumes: {
+      noClaim: (v: Values) => `클레임 ${v.claim} 없음`,
+      deleting: (v: Values) => `클레임 ${v.claim} 삭제 중`,
+      foreign: (v: Values) => `클레임 ${v.claim}: 이 파드의 것이 아님`,
+      lost: (v: Values) => `클레임 ${v.claim}의 볼륨 ${v.volume} 사라짐`,
+      unbound: (v: Values) => `클레임 ${v.claim}에 아직 볼륨이 없음`,
+      noClass: (v: Values) => `클레임 ${v.claim}에 볼륨이 없고 클래스 ${v.class}도 없음`,
+      elsewhere: (v: Values) => `볼륨 ${v.volume} 위치가 다름`,
+      topology: (v: Values) => `여기서는 클래스 ${v.class} 볼륨을 만들 수 없음`,
+      promised: (v: Values) => `클레임 ${v.claim}: ${v.node}에서 볼륨을 기다리는 중`,
+      noVolume: (v: Values) => `여기에는 ${v.claim}에 줄 ${v.class} 볼륨이 없음`,
+      size: (v: Values) =>
+        `클레임 ${v.claim}: ${bytes(v.request)} 필요, ${v.volume} 크기 ${bytes(v.capacity)}`,
+      taken: (v: Values) => `볼륨 ${v.volume}: 다른 클레임의 것`,
+      unfit: (v: Values) => `볼륨 ${v.volume}: 클레임 ${v.claim}에 맞지 않음(${v.unfit})`,
+      held: (v: Values) => `파드 하나만 쓰는 클레임 ${v.claim}: ${v.pod}에서 사용 중`,
+      disk: (v: Values) => `디스크 ${v.disk}: ${v.pod}에서 사용 중`,
+      limit: (v: Values) =>
+        `${v.driver}: 볼륨 ${v.limit}개 중 ${v.used}개 사용, ${v.request}개 더 필요`,
+    },
   },
 };

@@ -65,6 +65,8 @@ export type Amounts = Readonly<Record<string, number>>;
 export interface NodeCache {
   /** By name. */
   readonly nodes: SortedMap<NodeInfo>;
+  /** Volumes and claims as they will be when what is reserved has been written. */
+  readonly assumed: readonly KubeObject[];
   /** Names of nodes by their zones, both in the order in which they came. */
   readonly zones: readonly Zone[];
   /** Where each pod that has a node counts, by its key. */
@@ -140,7 +142,14 @@ export interface QueuedPod {
 /** Something has happened that may help a pod (scheduler framework, ClusterEvent). */
 export interface ClusterEvent {
   /** `TargetPod`: the waiting pod itself. */
-  readonly resource: 'Node' | 'AssignedPod' | 'TargetPod';
+  readonly resource:
+    | 'Node'
+    | 'AssignedPod'
+    | 'TargetPod'
+    | 'PersistentVolume'
+    | 'PersistentVolumeClaim'
+    | 'StorageClass'
+    | 'CSINode';
   readonly action: ActionType;
   readonly before: KubeObject | null;
   readonly after: KubeObject | null;
@@ -177,7 +186,16 @@ export interface Filtered
 export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
   /** What plugins look up beside nodes and pods, by resource and key. */
   readonly objects: Readonly<
-    Record<'namespaces' | 'services' | 'replicasets', SortedMap<KubeObject>>
+    Record<
+      | 'namespaces'
+      | 'persistentvolumes'
+      | 'persistentvolumeclaims'
+      | 'storageclasses'
+      | 'csinodes'
+      | 'services'
+      | 'replicasets',
+      SortedMap<KubeObject>
+    >
   >;
   /** Names in the order in which they are asked; one of each zone in turn. */
   readonly order: readonly string[];
@@ -190,8 +208,17 @@ export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
 export interface Binding {
   readonly queued: QueuedPod;
   readonly node: string;
-  readonly chart: ChartState<unknown>;
+  /** State of `bindingChart`. */
+  readonly phase: 'PreBind' | 'Bind' | 'PostBind';
   readonly since: Micros;
+  /** What PreBind writes, how many of them it has, and how long it has waited after that. */
+  readonly reserved: readonly Reserved[];
+  readonly written: number;
+  readonly waited: Micros;
+}
+export interface Reserved {
+  readonly plugin: string;
+  readonly object: KubeObject;
 }
 
 /** `Unschedulable`: fewer pods there would help. `UnschedulableAndUnresolvable`: nothing that leaves would. */

@@ -1,6 +1,9 @@
+import { drawFraction } from '../../../kernel/draw';
 import type { Micros } from '../../../kernel/types';
 import { follow, unfollow } from '../../../kube/client/informer';
+import { claimsOf } from '../../../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../../../kube/types';
+import { affinityError, releaseClaims, volumeFor } from './claims';
 import { type KubeletTurn, say } from './kubeletTurn';
 
 /**
@@ -16,6 +19,8 @@ const SYNC: Micros = 1_000_000;
 const LOOK: Micros = 100_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */
 const MOUNTS = { first: 500_000, most: 122_000_000 };
+/** A pod whose sync has failed waits so long, and up to half as long again (kubelet.go, backOffPeriod). */
+const FAILED_SYNC: Micros = 10_000_000;
 
 interface Source {
   readonly configMap?: ConfigMapReference;
@@ -31,7 +36,10 @@ function containersOf({ spec }: Pod): Container[] {
 
 /** A volume that no container mounts is not set up. */
 function mountedBy(pod: Pod): Volume[] {
-  const mounts = containersOf(pod).flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const mounts = containersOf(pod).flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
+    ...volumeMounts,
+    ...volumeDevices,
+  ]);
   return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((one) => one.name === name));
 }
 
@@ -129,15 +137,40 @@ export function mountVolumes(turn: KubeletTurn, pod: Pod): Micros | null {
   const volumes = mountedBy(pod);
   const caches = volumes.flatMap(ofVolume).map((one) => cacheOf(turn, pod, one));
   if (caches.some((one) => one?.hasSynced === false && now < one.heardAt + SYNC)) return now + LOOK;
+  const retry = (wait: Micros, messages: readonly string[]) => {
+    for (const message of messages) say(turn, pod, 'Warning', 'FailedMount', message);
+    turn.state = { ...turn.state, backoffs: turn.state.backoffs.with(key, { wait, at: now }) };
+    return now + wait;
+  };
+  const claimed = claimsOf(pod)
+    .filter((use) => volumes.some(({ name }) => name === use.volume))
+    .map((use) => ({ name: use.volume, ...volumeFor(turn, pod, use) }));
+  for (const one of claimed)
+    if ('asked' in one) return now + (now < one.asked + SYNC ? LOOK : SYNC);
+  const unbound = claimed.filter((one) => 'error' in one);
+  if (unbound.length > 0) {
+    const names = unbound
+      .map(({ name }) => name)
+      .sort()
+      .join(' ');
+    const errors = [...new Set(unbound.map(({ error }) => error))].sort().join('; ');
+    const luck = drawFraction(turn.state.seed, key, Math.floor(now / SYNC));
+    return retry(Math.round(FAILED_SYNC * (1 + luck / 2)), [
+      `Unable to attach or mount volumes: unmounted volumes=[${names}], unattached volumes=[], failed to process volumes=[${names}]: ${errors}`,
+    ]);
+  }
   const failures = volumes.flatMap((volume) => {
     const error = ofVolume(volume)
       .map((one) => errorOf(turn, pod, one))
       .find(Boolean);
     return error ? `MountVolume.SetUp failed for volume "${volume.name}" : ${error}` : [];
   });
-  if (failures.length === 0) return null;
-  for (const message of failures) say(turn, pod, 'Warning', 'FailedMount', message);
-  const wait = before === undefined ? MOUNTS.first : Math.min(before.wait * 2, MOUNTS.most);
-  turn.state = { ...turn.state, backoffs: turn.state.backoffs.with(key, { wait, at: now }) };
-  return now + wait;
+  failures.push(...claimed.flatMap((one) => ('spec' in one && affinityError(turn, one)) || []));
+  if (failures.length > 0)
+    return retry(
+      before === undefined ? MOUNTS.first : Math.min(before.wait * 2, MOUNTS.most),
+      failures,
+    );
+  releaseClaims(turn, pod.metadata.uid);
+  return null;
 }

@@ -4,6 +4,7 @@ import type { Micros } from '../../../kernel/types';
 import { note, wake } from '../../../kube/daemon';
 import type { Pod } from '../../../kube/types';
 import type { PodWorker, RuntimePod, WorkerState } from '../types';
+import { releaseClaims } from './claims';
 import { mountVolumes, releaseConfigMaps } from './configMaps';
 import { isRunning, stopping, withoutSandbox, withSandbox } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -372,4 +373,5 @@ function settle(turn: KubeletTurn, uid: string): void {
   const machine = { ...state.machine, pods: state.machine.pods.without(uid) };
   turn.state = { ...state, machine, backoffs, workers: state.workers.without(uid) };
   releaseConfigMaps(turn);
+  releaseClaims(turn, uid);
 }

@@ -45,7 +45,7 @@ export function proceed(turn: SchedulerTurn): void {
     const fits = `${filtered.feasible.length}/${snapshot.order.length} nodes are feasible`;
     if (first !== undefined && others.length === 0) {
       move(turn, cycle, 'ONE_FITS', fits);
-      decide(turn, queued, { ...attemptOf(cycle, filtered), tied: [first], node: first });
+      decide(turn, cycle, { ...attemptOf(cycle, filtered), tied: [first], node: first });
     } else {
       const event = first === undefined ? 'NONE_FITS' : 'SEVERAL_FIT';
       move(turn, { ...cycle, found: filtered }, event, fits);
@@ -64,7 +64,7 @@ export function proceed(turn: SchedulerTurn): void {
   const tied = tiedIn(scores);
   const node = chosen(turn, tied);
   move(turn, cycle, 'DECIDED', `${node} has the highest total`);
-  decide(turn, queued, { ...attempt, scores, tied, node });
+  decide(turn, cycle, { ...attempt, scores, tied, node });
 }
 
 function attemptOf({ startedAt, snapshot }: SchedulingCycle, found: Filtered): Attempt {
@@ -93,10 +93,14 @@ function chosen(turn: SchedulerTurn, tied: readonly string[]): string {
   return tied[max === 0 ? 0 : drawInteger(seed, turn.self, draws, { min: 0, max })] ?? '';
 }
 
-function decide(turn: SchedulerTurn, queued: QueuedPod, attempt: Attempt): void {
+function decide(
+  turn: SchedulerTurn,
+  { queued, snapshot }: SchedulingCycle,
+  attempt: Attempt,
+): void {
   const { node, tied, feasible, nodes } = attempt;
   note(turn, 'scheduled', { pod: keyOf(queued.pod), node, tied, feasible: feasible.length, nodes });
-  bind(turn, { ...queued, last: attempt }, node);
+  bind(turn, { ...queued, last: attempt }, node, snapshot);
 }
 
 function refuse(turn: SchedulerTurn, { queued, events }: SchedulingCycle, attempt: Attempt): void {

@@ -27,18 +27,19 @@ export const schedulingChart: Chart<unknown, SchedulingEvent> = chart(
   }),
 );
 
-export type BindingEvent = { readonly type: 'BOUND' | 'REJECTED' };
+export type BindingEvent = { readonly type: 'PREPARED' | 'BOUND' | 'REJECTED' };
 
 export const bindingChart: Chart<unknown, BindingEvent> = chart(
   setup({ types: { context: {}, events: {} as BindingEvent } }).createMachine({
     id: 'binding',
     context: {},
-    initial: 'binding',
+    initial: 'PreBind',
     states: {
-      binding: { on: { BOUND: 'bound', REJECTED: 'forgotten' } },
-      bound: { type: 'final' },
+      PreBind: { on: { PREPARED: 'Bind', REJECTED: 'Unreserve' } },
+      Bind: { on: { BOUND: 'PostBind', REJECTED: 'Unreserve' } },
+      PostBind: { type: 'final' },
       // The pod does not count on the node any more, and goes back to the queue.
-      forgotten: { type: 'final' },
+      Unreserve: { type: 'final' },
     },
   }),
 );

@@ -1,5 +1,6 @@
+import type { Micros } from '../../../kernel/types';
 import type { Release } from '../../../kube/release';
-import type { Pod } from '../../../kube/types';
+import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { Values } from '../../explanation';
 import type {
   ActionType,
@@ -36,7 +37,24 @@ export interface Plugin {
   score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number;
   /** Brings the scores of all feasible nodes into 0 to 100. */
   normalize?(scores: readonly number[]): readonly number[];
+  /** Objects as they must be for the pod to have this node. Later searches see them so, unless its binding fails (Unreserve). */
+  reserve?(pod: Pod, node: Node, snapshot: Snapshot): readonly KubeObject[];
+  /** What it has reserved is written; then it is asked each second whether the pod can be bound. */
+  preBind?(binding: PreBinding): PreBound;
 }
+
+export interface PreBinding {
+  readonly pod: Pod;
+  /** The pod was deleted meanwhile. */
+  readonly isGone: boolean;
+  readonly node: string;
+  /** As the API server has stored it. */
+  readonly written: readonly KubeObject[];
+  readonly waited: Micros;
+  /** What is known now. */
+  readonly snapshot: Snapshot;
+}
+export type PreBound = 'done' | 'waits' | { readonly error: string };
 
 export type Scorer = Pick<Plugin, 'score' | 'normalize'>;
 

@@ -1,7 +1,7 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf } from '../../../kube/api';
 import type { Informer } from '../../../kube/client/apiClient';
-import type { Node, Pod } from '../../../kube/types';
+import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { NodeCache, NodeInfo, NominatedPod, Snapshot, Zone } from '../types';
 import { allocatableOf, plus, requestsOf } from './podRequests';
 
@@ -9,6 +9,7 @@ import { allocatableOf, plus, requestsOf } from './podRequests';
 
 export const NO_NODES: NodeCache = {
   nodes: SortedMap.of(),
+  assumed: [],
   zones: [],
   placed: SortedMap.of(),
   withAffinity: SortedMap.of(),
@@ -19,6 +20,10 @@ export const LISTED: Readonly<
   Record<keyof Snapshot['objects'], { readonly apiVersion: string; readonly kind: string }>
 > = {
   namespaces: { apiVersion: 'v1', kind: 'Namespace' },
+  persistentvolumes: { apiVersion: 'v1', kind: 'PersistentVolume' },
+  persistentvolumeclaims: { apiVersion: 'v1', kind: 'PersistentVolumeClaim' },
+  storageclasses: { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass' },
+  csinodes: { apiVersion: 'storage.k8s.io/v1', kind: 'CSINode' },
   services: { apiVersion: 'v1', kind: 'Service' },
   replicasets: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
 };
@@ -109,9 +114,30 @@ export function dropPod(cache: NodeCache, key: string): NodeCache {
   };
 }
 
+/** Of an object of a kind that is `LISTED`. */
+export function resourceOf({ kind }: KubeObject): string {
+  return Object.entries(LISTED).find(([, one]) => one.kind === kind)?.[0] ?? '';
+}
+
+/** It counts in place of the version that it was made of, until a newer one is heard of (scheduler util/assumecache). */
+export function assume(cache: NodeCache, object: KubeObject): NodeCache {
+  return { ...cache, assumed: [...restore(cache, object).assumed, object] };
+}
+
+export function restore(cache: NodeCache, { metadata }: KubeObject): NodeCache {
+  return { ...cache, assumed: cache.assumed.filter((one) => one.metadata.uid !== metadata.uid) };
+}
+
+function withAssumed(known: SortedMap<KubeObject>, object: KubeObject): SortedMap<KubeObject> {
+  const { uid, resourceVersion } = known.get(keyOf(object))?.metadata ?? {};
+  const isCurrent =
+    uid === object.metadata.uid && resourceVersion === object.metadata.resourceVersion;
+  return isCurrent ? known.with(keyOf(object), object) : known;
+}
+
 /** What one search works on. `from`: where the last one has stopped. */
 export function snapshotOf(
-  { nodes, zones, withAffinity }: NodeCache,
+  { nodes, zones, assumed, withAffinity }: NodeCache,
   from: number,
   nominated: readonly NominatedPod[] = [],
   informers: Readonly<Record<string, Pick<Informer, 'objects'>>> = {},
@@ -119,7 +145,10 @@ export function snapshotOf(
   const order = orderOf(zones);
   const start = order.length === 0 ? 0 : from % order.length;
   const objects = Object.fromEntries(
-    Object.keys(LISTED).map((name) => [name, informers[name]?.objects ?? SortedMap.of()]),
+    Object.keys(LISTED).map((name) => [
+      name,
+      assumed.reduce(withAssumed, informers[name]?.objects ?? SortedMap.of<KubeObject>()),
+    ]),
   ) as Snapshot['objects']; // it has the keys of LISTED
   return { nodes, withAffinity, objects, order, start, nominated };
 }

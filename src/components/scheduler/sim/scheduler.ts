@@ -18,11 +18,11 @@ import { processOf, wake } from '../../../kube/daemon';
 import type { Node, Pod } from '../../../kube/types';
 import { schedulerNameOf, type Tuning, tuned } from '../configuration';
 import type { QueuedPod, SchedulerState } from '../types';
-import { confirmBinding, hearBinding, isAssumed } from './binding';
+import { confirmBinding, hearBinding, isAssumed, pollBinding } from './binding';
 import { nodeEvents, podEvents } from './clusterEvents';
 import { beginCycle, proceed } from './cycle';
 import { endSeries, FAILED, hearTold, tell } from './eventSeries';
-import { dropNode, dropPod, LISTED, NO_NODES, placePod, putNode } from './nodeCache';
+import { dropNode, dropPod, LISTED, NO_NODES, placePod, putNode, restore } from './nodeCache';
 import { isResponsible } from './plugins';
 import { clockOf, happen, nodeOf, type SchedulerTurn, set } from './schedulerTurn';
 import {
@@ -101,6 +101,7 @@ function hear(turn: SchedulerTurn): void {
     return;
   }
   if (type === 'SCHEDULING') proceed(turn);
+  else if (type === 'PRE_BIND') pollBinding(turn);
   else if (type === 'FLUSH') set(turn, { flushAt: null });
   else if (type === 'SERIES') endSeries(turn);
   else if (tickElection(turn) === null) listenTo(turn);
@@ -126,6 +127,17 @@ function listenTo(turn: SchedulerTurn): void {
   for (const change of news?.changes ?? [])
     if (change.informer === 'nodes') hearNode(turn, change as Change<Node>);
     else if (change.informer === 'pods') hearPod(turn, change as Change<Pod>);
+    else hearStorage(turn, change);
+}
+
+const STORAGE = ['PersistentVolume', 'PersistentVolumeClaim', 'StorageClass', 'CSINode'] as const;
+
+function hearStorage(turn: SchedulerTurn, { type, object, before }: Change): void {
+  const resource = STORAGE.find((kind) => kind === object.kind);
+  if (resource === undefined) return;
+  set(turn, { cache: restore(turn.state.cache, before ?? object) });
+  if (type !== 'deleted')
+    happen(turn, [{ resource, action: before === null ? 'Add' : 'Update', before, after: object }]);
 }
 
 /** The next pod, if there is one and nobody else is being dealt with. */

@@ -23,10 +23,14 @@ import { nodeName } from './nodeName';
 import { nodePorts } from './nodePorts';
 import { nodeResourcesFit } from './nodeResourcesFit';
 import { nodeUnschedulable } from './nodeUnschedulable';
+import { nodeVolumeLimits } from './nodeVolumeLimits';
 import { podTopologySpread } from './podTopologySpread';
 import { prioritySort } from './prioritySort';
 import { schedulingGates } from './schedulingGates';
 import { taintToleration } from './taintToleration';
+import { volumeBinding } from './volumeBinding';
+import { volumeRestrictions } from './volumeRestrictions';
+import { volumeZone } from './volumeZone';
 
 /** A plugin of a profile, and how much its scores count. */
 export interface Enabled {
@@ -44,6 +48,10 @@ export const PLUGINS: readonly (readonly [PluginFactory<never>, number])[] = [
   [nodeAffinity, 2],
   [nodePorts, 0],
   [nodeResourcesFit, 1],
+  [volumeRestrictions, 0],
+  [nodeVolumeLimits, 0],
+  [volumeBinding, 0],
+  [volumeZone, 0],
   [podTopologySpread, 2],
   [interPodAffinity, 2],
   [dynamicResources, 0],

@@ -118,7 +118,11 @@ function meetsTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm
  * What is asked of a node in vain, each with the value that it `has`, if any. Terms are alternatives: the one that
  * comes closest speaks for them.
  */
-function unmetBy(node: Node, affinity: NodeAffinity | undefined, selector: Labels = {}): Values[] {
+export function unmetBy(
+  node: Node,
+  affinity: NodeAffinity | undefined,
+  selector: Labels = {},
+): Values[] {
   const { name, labels = {} } = node.metadata;
   const unmet = (requirements: readonly Requirement[], found: Labels) =>
     requirements
