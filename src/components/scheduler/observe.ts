@@ -16,7 +16,6 @@ const TELLING: readonly (readonly [string, Described['shape'], (data: Note['data
     ['preempted', 'decision', ({ pod, node, victims }) => `${pod} preempts ${victims} on ${node}`],
     ['scheduled', 'decision', ({ pod, node }) => `${pod} → ${node}`],
     ['unschedulable', 'error', ({ pod }) => `FailedScheduling ${pod}`],
-    ['reserved', 'info', ({ pod, objects }) => `${objects} reserved for ${pod}`],
     ['bindingRejected', 'error', ({ pod, node }) => `${pod} not bound to ${node}`],
     ['bound', 'commit', ({ pod, node }) => `${pod} bound to ${node}`],
     ['elected', 'role', ({ identity }) => `${identity} leads`],
