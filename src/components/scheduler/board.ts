@@ -18,7 +18,7 @@ import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
 /** What the board asks of a run. Pods go by their keys, `default/web`; no answer grows with their number. */
 
 export interface Board {
-  /** The one that was asked for if it exists, else one that waits, else the last that was placed; null = none. */
+  /** The one that was asked for if it exists, else one that was refused, else the last that was placed; null = none. */
   readonly pod: Pod | null;
   readonly hasScheduler: boolean;
   /** The oldest first. */
@@ -110,7 +110,7 @@ export function boardOf(
     ...all.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last),
   ];
   const shown =
-    all.find(({ key }) => key === ask.pod) ?? waiting.find(({ last }) => last >= 0) ?? sorted[0];
+    all.find(({ key }) => key === ask.pod) ?? sorted.find(({ last }) => last >= 0) ?? sorted[0];
   const offered = sorted.filter(({ key }) => key.includes(ask.search));
   const isOwned = (pod: Pod) => schedulers.some((one) => isResponsible(one, pod));
   const unowned = waiting.filter(({ pod }) => !isOwned(pod));

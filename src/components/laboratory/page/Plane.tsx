@@ -5,7 +5,6 @@ import { part } from '../../../ui/later';
 import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
 import type { LaneView } from '../laneView';
 import {
-  LINE,
   layoutPlane,
   missingWords,
   type PlaneMarks,
@@ -13,6 +12,7 @@ import {
   type View,
 } from './planeLayout';
 import type { Shape } from './sentences';
+import { LINE } from './sentences';
 import type { CapTexts, Lang } from './texts';
 
 export interface PlaneProps {

@@ -1,5 +1,5 @@
 import './board.css';
-import { memo, useCallback, useState } from 'react';
+import { memo, useCallback, useState, useSyncExternalStore } from 'react';
 import { keyOf } from '../../../kube/api';
 import type { Pod } from '../../../kube/types';
 import type { Queries, QueryName } from '../../../player/types';
@@ -9,6 +9,7 @@ import type { Lang } from '../../../store/view';
 import { useBranch, useIsStill, useLatest } from '../../../ui/asking';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { onResize } from '../../../ui/pageLayout';
 import type { PanelProps, Side } from '../../panel';
 import type { Board, Tried } from '../board';
 import { sayRefusal } from '../refusalWords';
@@ -244,11 +245,14 @@ function Nothing({ answer, lang }: { readonly answer: unknown; readonly lang: La
   );
 }
 
-/** Pixels for rows: what a laptop has left between the heads and the sentence under them. */
-const ROWS = 270;
+/** Pixels for rows: the window's, without the page's bars and what stands `around` the rows. */
+function useRoom(around: number): number {
+  return useSyncExternalStore(onResize, () => Math.max(260, window.innerHeight - 290 - around));
+}
 
 const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: TabProps) {
   const words = boardTexts[lang];
+  const height = useRoom(290);
   const sheet = useAsked('schedulingSheet', { pod, event, before }, side, event !== undefined);
   const link = useLink(sheet?.wording ?? []);
   const [outlined, outline] = useState('');
@@ -285,7 +289,7 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
       {names.length === 0 ? (
         <Nothing answer={sheet} lang={lang} />
       ) : (
-        <Matrix review={sheet} link={link} lang={lang} height={ROWS} outlined={outlined} />
+        <Matrix review={sheet} link={link} lang={lang} height={height} outlined={outlined} />
       )}
     </>
   );
@@ -297,24 +301,35 @@ const PackingTab = memo(function PackingTab({
   lang,
   onChoose,
 }: TabProps & Pick<PodBoardProps, 'onChoose'>) {
+  const height = useRoom(120);
   const floor = useAsked('schedulingFloor', { pod }, side);
   if (!floor?.names.length) return <Nothing answer={floor} lang={lang} />;
-  return <Packing floor={floor} lang={lang} onChoose={onChoose} />;
+  return <Packing floor={floor} height={height} lang={lang} onChoose={onChoose} />;
 });
 
 const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const [constraint, setConstraint] = useState(0);
   const [toggled, setToggled] = useState<readonly string[]>([]);
+  const height = useRoom(140);
   const tree = useAsked('schedulingTree', { pod, constraint, toggled }, side);
   if (!tree?.branches.ends.length) return <Nothing answer={tree} lang={lang} />;
   const toggle = (path: string) =>
     setToggled(toggled.includes(path) ? toggled.filter((one) => one !== path) : [...toggled, path]);
-  return <Topology tree={tree} lang={lang} onConstraint={setConstraint} onToggle={toggle} />;
+  return (
+    <Topology
+      tree={tree}
+      height={height}
+      lang={lang}
+      onConstraint={setConstraint}
+      onToggle={toggle}
+    />
+  );
 });
 
 const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
   const [sides, setSides] = useState<readonly string[]>([]);
+  const height = useRoom(200);
   const both = useAsked('schedulingComparison', { pod, event, sides }, side, event !== undefined);
   if (!both?.rows.ends.length) return <Nothing answer={both} lang={lang} />;
-  return <Profiles comparison={both} lang={lang} height={ROWS} onSides={setSides} />;
+  return <Profiles comparison={both} lang={lang} height={height} onSides={setSides} />;
 });

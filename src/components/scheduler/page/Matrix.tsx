@@ -5,7 +5,7 @@ import { itemAt, type Row, type Sheet, sheetOf, type Verdict, verdictOf } from '
 import type { NodeScore, Review } from '../types';
 import { counts, fragmentsOf, type Link, letterOf } from './FailedMessage';
 import { matrixTexts } from './matrixTexts';
-import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useLetters } from './NodeGrid';
+import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';
 
 interface MatrixProps {
   readonly review: Review | Sheet;
@@ -42,6 +42,7 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
   const best = itemAt(sheet.rows, 0)?.score ?? null;
   const active = link.picked === '' ? -1 : places.indexOf(names.indexOf(link.picked));
   const column = Math.min(wanted, filters.length + 1);
+  const why = useInView(active < 0 ? '' : `${link.picked} ${column}`);
   const hasZones = sheet.hasZones && width >= 58 * em;
   const letters = Math.min(isNarrow ? 14 : 26, Math.max(8, sheet.longest)) + (hasZones ? 11 : 0);
 
@@ -88,7 +89,14 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
   }
 
   const head: Cell[] = [
-    { className: 'ng-name', children: words.node },
+    {
+      className: 'ng-name',
+      children: (
+        <>
+          {words.node} {hasZones && <small>{words.zone}</small>}
+        </>
+      ),
+    },
     ...filters.map(({ plugin, isSkipped }) => ({
       className: 'ng-plugin',
       'data-skipped': isSkipped,
@@ -145,8 +153,8 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
           {isRanked ? words.inOrder : words.bestFirst}
         </button>
       </div>
-      {best !== null && <ScoreLegend score={best} />}
-      <div className="ng-why" aria-live="polite">
+      {best !== null && <ScoreLegend plugins={best.plugins} />}
+      <div ref={why} className="ng-why" aria-live="polite">
         {picked === undefined ? (
           <p className="look">{words.hint}</p>
         ) : (
@@ -305,12 +313,13 @@ export function ScoreBar({ score: { plugins, total }, best, outlined, tie }: Sco
   );
 }
 
-export function ScoreLegend({ score }: { readonly score: NodeScore }) {
+export function ScoreLegend({ plugins }: Pick<NodeScore, 'plugins'>) {
+  const names = new Map(plugins.map(({ plugin, weight }) => [`${plugin} ×${weight}`, plugin]));
   return (
     <div className="ng-legend" lang="en">
-      {score.plugins.map(({ plugin, weight }) => (
-        <span key={plugin}>
-          <b>{initialOf(plugin)}</b> {plugin} ×{weight}
+      {[...names].map(([name, plugin]) => (
+        <span key={name}>
+          <b>{initialOf(plugin)}</b> {name}
         </span>
       ))}
     </div>

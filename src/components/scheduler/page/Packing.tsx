@@ -21,18 +21,19 @@ import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } fr
 interface PackingProps {
   readonly floor: Floor;
   readonly lang: Lang;
+  /** Pixels that are seen of it. */
+  readonly height: number;
   /** Another pod's tile was taken. */
   readonly onChoose: (key: string) => void;
 }
 
-/** Pixels that are seen of the floor, and that are left to a scroll bar. */
-const HEIGHT = 350;
+/** Pixels that are left to a scroll bar. */
 const GUTTER = 12;
 /** So far beside a tile it can still be taken. */
 const REACH = 3;
 
 /** "Why not here?": a pod is carried to a node, by pointer or by arrows, and all filters answer. */
-export function Packing({ floor, lang, onChoose }: PackingProps) {
+export function Packing({ floor, lang, height, onChoose }: PackingProps) {
   const words = boardTexts[lang];
   const id = useId();
   const { ruler, em, width } = useLetters();
@@ -45,7 +46,7 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
   const { columns, isDense } = plan;
   const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
   const rows = isDense
-    ? Math.min(plan.rows - first, Math.ceil(HEIGHT / plan.height) + 1)
+    ? Math.min(plan.rows - first, Math.ceil(height / plan.height) + 1)
     : plan.rows;
   const marks = useMemo(
     () =>
@@ -58,7 +59,7 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
   const active = names.indexOf(picked);
 
   function pickAt({ x, y }: Point): void {
-    if (x < 0 || x >= columns * plan.width || y < 0 || y > HEIGHT) return;
+    if (x < 0 || x >= columns * plan.width || y < 0 || y > height) return;
     const row = Math.floor((y + (list.current?.scrollTop ?? 0)) / plan.height);
     pick(names[row * columns + Math.floor(x / plan.width)] ?? '');
   }
@@ -74,7 +75,7 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
   function onKeyDown(event: KeyboardEvent): void {
     const from =
       active < 0 ? null : { row: Math.floor(active / columns), column: active % columns };
-    const page = Math.max(1, Math.floor(HEIGHT / plan.height));
+    const page = Math.max(1, Math.floor(height / plan.height));
     const to = moved(event, from, { rows: plan.rows, columns, page });
     if (to === null && (event.key !== 'Escape' || from === null)) return;
     event.preventDefault();
@@ -113,7 +114,7 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
           tabIndex={0}
           aria-label={words.whyNotHere}
           aria-activedescendant={active < 0 ? undefined : `${id}${active}`}
-          style={{ maxHeight: HEIGHT }}
+          style={{ maxHeight: height }}
           onKeyDown={onKeyDown}
           onClick={({ clientX, clientY, currentTarget }) => {
             const { x, y } = currentTarget.getBoundingClientRect();
@@ -173,7 +174,11 @@ export function Packing({ floor, lang, onChoose }: PackingProps) {
   );
 }
 
-function Answer({ floor, box, lang }: Omit<PackingProps, 'onChoose'> & { readonly box: Box }) {
+function Answer({
+  floor,
+  box,
+  lang,
+}: Pick<PackingProps, 'floor' | 'lang'> & { readonly box: Box }) {
   const words = boardTexts[lang];
   const isHome = box.name === floor.home;
   const reasons = box.refusals.map((one) => `${sayRefusal(one, lang)} (${one.plugin}).`);

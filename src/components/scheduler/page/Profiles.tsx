@@ -5,9 +5,9 @@ import { sayRefusal } from '../refusalWords';
 import { itemAt } from '../sheet';
 import type { NodeReview } from '../types';
 import { boardTexts } from './boardTexts';
-import { ScoreBar, ScoreTable } from './Matrix';
+import { ScoreBar, ScoreLegend, ScoreTable } from './Matrix';
 import { matrixTexts } from './matrixTexts';
-import { type Cell, type Cursor, type Line, NodeGrid, useLetters } from './NodeGrid';
+import { type Cell, type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
 
 interface ProfilesProps {
   readonly comparison: Comparison;
@@ -53,6 +53,7 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
     };
   }
 
+  const why = useInView(String(cursor?.row ?? ''));
   const picked = itemAt(rows, cursor?.row ?? -1);
   return (
     <div className="verdicts" data-narrow={isNarrow}>
@@ -90,7 +91,8 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}
       />
-      <div className="ng-why board-tables" aria-live="polite">
+      <ScoreLegend plugins={sides.flatMap((side) => side.best?.plugins ?? [])} />
+      <div ref={why} className="ng-why board-tables" aria-live="polite">
         {picked === undefined && <p className="look">{words.hint}</p>}
         {[...(picked?.sides ?? []).entries()].map(([i, one]) => (
           <div key={i}>

@@ -98,10 +98,10 @@ export const QueueStrip = memo(function QueueStrip({ board, now, lang, onChoose 
   );
 });
 
-/** `a node: added, labels; a placed pod: deleted`. Kinds without a word keep their names. */
+/** A line for each resource, `node: added, resized`. Kinds without a word keep their names. */
 function sayWakings({ wokenBy }: Waiting, lang: Lang): string {
   const word = (name: string) => boardTexts[lang].events[name] ?? name;
   return Object.entries(wokenBy)
-    .map(([resource, actions]) => `${word(resource)} ${actions.map(word).join(', ')}`)
-    .join('; ');
+    .map(([resource, actions]) => `\n· ${word(resource)}: ${actions.map(word).join(', ')}`)
+    .join('');
 }

@@ -4,11 +4,12 @@ import type { Branch, Tree } from '../nodeViews';
 import { sayRefusal, shortKey } from '../refusalWords';
 import { itemAt } from '../sheet';
 import { boardTexts } from './boardTexts';
-import { type Cursor, type Line, NodeGrid, useLetters } from './NodeGrid';
+import { type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
 
 interface TopologyProps {
   readonly tree: Tree;
   readonly lang: Lang;
+  readonly height: number;
   readonly onConstraint: (index: number) => void;
   readonly onToggle: (path: string) => void;
 }
@@ -17,7 +18,7 @@ interface TopologyProps {
 const COUNTABLE = 24;
 
 /** Zone → rack → node, with the pods that a constraint counts and the line that maxSkew draws. */
-export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) {
+export function Topology({ tree, lang, height, onConstraint, onToggle }: TopologyProps) {
   const words = boardTexts[lang];
   const { ruler, em, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);
@@ -71,6 +72,7 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
     };
   }
 
+  const why = useInView(String(cursor?.row ?? ''));
   const picked = itemAt(tree.branches, cursor?.row ?? -1);
   const heads = [
     words.domain,
@@ -113,7 +115,7 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
         count={tree.branches.ends.length}
         lineAt={lineAt}
         pitch={Math.round(em * 2.15)}
-        height={340}
+        height={height}
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}
         onPress={({ row, column }) => {
@@ -121,7 +123,7 @@ export function Topology({ tree, lang, onConstraint, onToggle }: TopologyProps) 
           if (column === 0 && branch?.isOpen != null) onToggle(branch.path);
         }}
       />
-      <p className="ng-why" aria-live="polite">
+      <p ref={why} className="ng-why" aria-live="polite">
         {picked && (
           <>
             <b>{nameOf(picked)}:</b> {verdict(picked)}.{' '}

@@ -57,7 +57,7 @@ export const boardTexts = {
     },
     backsOff: (left: string, whole: string, attempts: number) =>
       `${left} s of ${whole} s left, after attempt ${attempts}`,
-    wakes: (events: string) => `may wake on: ${events || 'no event'}`,
+    wakes: (events: string) => `may wake on ${events || 'no event'}`,
     wakesAlike: 'may wake on the same',
     atTheLatest: (seconds: number) => `at the latest in ${seconds} s`,
     events: byName({
@@ -72,8 +72,8 @@ export const boardTexts = {
       UpdateNodeTaint: 'taints changed',
       UpdatePodLabel: 'relabelled',
       UpdatePodScaleDown: 'shrunk',
-      UpdatePodSchedulingGatesEliminated: 'freed of its gates',
-      UpdatePodToleration: 'given a toleration',
+      UpdatePodSchedulingGatesEliminated: 'gates removed',
+      UpdatePodToleration: 'new toleration',
     }),
     fits: 'fits',
     isHere: 'it is here',
@@ -150,13 +150,13 @@ export const boardTexts = {
     },
     backsOff: (left: string, whole: string, attempts: number) =>
       `${whole}초 중 ${left}초 남음, ${attempts}번 시도함`,
-    wakes: (events: string) => `깨울 수 있는 일: ${events || '없음'}`,
+    wakes: (events: string) => `깨울 수 있는 일 ${events || '없음'}`,
     wakesAlike: '깨울 수 있는 일: 위와 같음',
     atTheLatest: (seconds: number) => `늦어도 ${seconds}초 뒤`,
     events: byName({
       Node: '노드',
       AssignedPod: '배치된 파드',
-      TargetPod: '이 파드의',
+      TargetPod: '이 파드',
       Add: '추가',
       Delete: '삭제',
       Update: '변경',

@@ -5,6 +5,7 @@ export const matrixTexts = {
   en: {
     caption: (pod: string) => `What each plugin says of each node for ${pod}`,
     node: 'node',
+    zone: 'zone',
     reason: 'why',
     scores: 'normalized × weight, total',
     steps: ['plugin', 'raw', 'normalized', 'weight', 'points'],
@@ -67,6 +68,7 @@ export const matrixTexts = {
   ko: {
     caption: (pod: string) => `${pod}에 대한 노드별, 플러그인별 판정`,
     node: '노드',
+    zone: '존',
     reason: '이유',
     scores: '정규화 점수 × 가중치, 합계',
     steps: ['플러그인', '원점수', '정규화', '가중치', '점수'],

@@ -1,0 +1,45 @@
+import { traceFrames, withStand } from './browser';
+import { type Figures, quantile, rounded } from './measure';
+import { machineSpeed } from './raft';
+
+const TABS = ['matrix', 'packing', 'topology', 'profiles'];
+const WARM_UP = 6;
+const CHANGES = 20;
+
+/**
+ * Processor time of the main thread for one change among 5,000 nodes and 30,000 pods: answers arrive from a worker,
+ * React and D3 work, the browser lays out and paints. All of it counts as one frame, though it may be spread over
+ * three. Targets: 8 ms where 1 % of the pods change, 33 ms where every node and pod is another one.
+ *
+ * A scenario has at most 500 nodes, so the board stands alone here (`scripts/boardBench`), without the frames of a run.
+ */
+export function benchBoard({ names }: { readonly names: readonly string[] }): Promise<Figures> {
+  return withStand(
+    async (stand) => {
+      const figures = { ...(await machineSpeed()) };
+      const page = await stand.open(stand.address);
+      page.setDefaultTimeout(120_000);
+      const change = (share: number, times: number) => page.evaluate(`change(${share}, ${times})`);
+      await page.waitForSelector('[aria-rowcount="5001"] [data-node]');
+      for (const tab of names.length === 0 ? TABS : names) {
+        await page.getByRole('button', { name: tab }).click();
+        await page.waitForSelector(tab === 'packing' ? 'canvas' : '.ng-row');
+        if (tab === 'topology') await page.getByRole('rowheader').first().click();
+        await change(1, WARM_UP);
+        // A trace ends within its last frame. Half of the small changes happen in each of the two clusters.
+        const traced = (share: number, times: number) =>
+          traceFrames(stand, page, () => change(share, times + 1));
+        const some = await traced(0.01, CHANGES / 2);
+        const full = await traced(1, CHANGES);
+        some.push(...(await traced(0.01, CHANGES / 2)));
+        for (const [what, frames] of Object.entries({ '1 %': some, full })) {
+          const millis = frames.map(({ cpu }) => cpu);
+          figures[`${tab}, ${what}: median ms`] = rounded(quantile(millis, 0.5));
+          figures[`${tab}, ${what}: p95 ms`] = rounded(quantile(millis, 0.95));
+        }
+      }
+      return figures;
+    },
+    { root: 'scripts/boardBench' },
+  );
+}
