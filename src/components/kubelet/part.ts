@@ -3,7 +3,7 @@ import type { Component } from '../../kernel/types';
 import { connect } from '../../kube/client/apiClient';
 import { recorder } from '../../kube/client/recorder';
 import { milliValueOf } from '../../kube/quantity';
-import type { SimPart } from '../contract';
+import type { ClusterWorld, SimPart } from '../contract';
 import { requestsOf } from '../scheduler/sim/podRequests';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { viewKubelet } from './observe';
@@ -11,7 +11,7 @@ import { newMachine } from './sim/containerd';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
 import { cpuUse, memoryUse, sumOf } from './sim/usage';
-import type { KubeletSpec, KubeletState, PodWorker } from './types';
+import { type KubeletSpec, type KubeletState, type PodWorker, ZONE } from './types';
 
 /** The nodes' kubelets, as the simulation knows them. */
 export const kubelet: SimPart = {
@@ -33,14 +33,27 @@ export const kubelet: SimPart = {
   },
   outcome: ({ world, at }) => ({
     get machines() {
-      const all = [...world.entities]
-        .filter(([id]) => id.startsWith('kubelet/'))
-        .map(([, { state }]) => state as KubeletState);
-      return Object.fromEntries(all.map((state) => [state.spec.name, outcomeOf(state, at)]));
+      return Object.fromEntries(
+        kubeletsIn(world).map((one) => [one.spec.name, outcomeOf(one, at)]),
+      );
+    },
+    get fullestZone() {
+      const counts = new Map<string, number>();
+      for (const { spec, machine } of kubeletsIn(world)) {
+        const zone = spec.labels[ZONE];
+        if (zone !== undefined) counts.set(zone, (counts.get(zone) ?? 0) + machine.pods.size);
+      }
+      return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? '';
     },
   }),
   outcomeFrom: 'kubelet',
 };
+
+function kubeletsIn({ entities }: ClusterWorld): KubeletState[] {
+  return [...entities].flatMap(([id, { state }]) =>
+    id.startsWith('kubelet/') ? (state as KubeletState) : [],
+  );
+}
 
 /** What really goes on on a machine, whatever the API server believes. In processors and bytes. */
 function outcomeOf(state: KubeletState, at: number) {

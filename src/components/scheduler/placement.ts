@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { sinceStart } from '../../kube/time';
-import type { Node, Pod } from '../../kube/types';
+import type { Deployment, KubeEvent, Node, Pod } from '../../kube/types';
 import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
@@ -18,6 +18,9 @@ export interface PlacementView {
   readonly nodes: readonly StagedNode[];
   /** In the order in which they got their nodes; those without one last, the oldest first. */
   readonly pods: readonly StagedPod[];
+  readonly deployments: readonly Deployment[];
+  /** The lesson's first search that found no node, though its pod may be gone; null = none so far. */
+  readonly firstRefusal: Review | null;
 }
 export interface StagedNode {
   /** `node/node-1`. */
@@ -41,6 +44,8 @@ export interface StagedPod {
   readonly decided: number;
   /** The time that it has left on its node; null = nobody counts. */
   readonly countdown: Countdown | null;
+  /** Reasons of the Events about it. */
+  readonly events: readonly string[];
 }
 interface Countdown {
   readonly of: 'grace' | 'toleration';
@@ -74,6 +79,13 @@ const notedIn = runIndex(
   },
 );
 
+const refusalsIn = runIndex(
+  (): number[] => [],
+  (events, { id, notes }) => {
+    if (notes.some(({ reason }) => reason === 'unschedulable')) events.push(id);
+  },
+);
+
 interface Sources {
   /** Events delivered before the lesson began. */
   readonly since: number;
@@ -90,6 +102,8 @@ export function placementAt(
     notedIn(history)
       .get(`${topic} ${keyOf(pod)}`)
       ?.findLast(({ event }) => event < step);
+  const events = stored.filter((one): one is KubeEvent => one.kind === 'Event');
+  const refused = refusalsIn(history).find((event) => event >= since && event < step);
   const pods = stored
     .filter((one): one is Pod => one.kind === 'Pod')
     .map((pod): StagedPod => {
@@ -107,6 +121,9 @@ export function placementAt(
         review,
         decided,
         countdown: countdownOf(pod, epoch, newest('eviction', pod)),
+        events: events
+          .filter(({ involvedObject }) => involvedObject.uid === pod.metadata.uid)
+          .map(({ reason }) => reason),
       };
     });
   const rank = ({ pod, decided }: StagedPod) => (pod.spec.nodeName ? decided : step);
@@ -118,6 +135,8 @@ export function placementAt(
         node === null ? [] : { id: `node/${name}`, name, node, allocatable, requested },
     ),
     pods: pods.sort((a, b) => rank(a) - rank(b) || a.createdAt - b.createdAt),
+    deployments: stored.filter((one): one is Deployment => one.kind === 'Deployment'),
+    firstRefusal: refused === undefined ? null : reviewAt(refused),
   };
 }
 

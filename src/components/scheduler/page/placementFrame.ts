@@ -140,7 +140,7 @@ export function frameOf(stage: Stage, foot: number): Frame {
 }
 
 /** It takes no room any more. */
-function isOver({ pod: { status } }: StagedPod): boolean {
+export function isOver({ pod: { status } }: StagedPod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed';
 }
 

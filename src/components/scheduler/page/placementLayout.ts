@@ -8,17 +8,39 @@ import {
   type NodeBox,
   type PlacementInput,
   SEAM,
+  type Stage,
   stageOf,
 } from './placementFrame';
 import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from './placementMarks';
 import { knotOf, ropeMarks } from './placementRope';
+import { bySchedulers, byUse } from './placementUse';
 import { cpuOf, namesOf, needsOf, notesOf, sayNode, sayVerdict, texts } from './placementWords';
+import { type Arrangement, inZones, spreadOut } from './placementZones';
 
 /** One instant of the placement figure. A new layer is a function from the frame to marks, and a line here. */
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const stage = stageOf(input);
   const foot = footOf(stage);
-  const frame = frameOf(stage, foot.height);
+  const { marks: own, under } = arranged(stage, foot.height);
+  const marks = [...own, ...foot.marks.map((mark) => ({ ...mark, y: mark.y + under }))];
+  const lit = new Set([input.selection, ...foot.counted]);
+  return marks
+    .filter(({ layer }) => input.show.has(layer))
+    .map((mark) =>
+      mark.is && lit.has(mark.is.entity) ? { ...mark, look: `${mark.look} lit` } : mark,
+    );
+}
+
+/** Some layers need nodes and pods to stand otherwise, all through their lesson. */
+function arranged(stage: Stage, foot: number): Arrangement {
+  const { ever } = stage;
+  if (ever.has('spread')) return spreadOut(stage);
+  if (ever.has('zones')) return inZones(stage);
+  if (ever.has('use')) return byUse(stage);
+  return ever.has('schedulers') ? bySchedulers(stage) : inFrame(frameOf(stage, foot));
+}
+
+function inFrame(frame: Frame): Arrangement {
   const lobby = lobbyOf(frame);
   const places = new Map([...lobby.places, ...frame.seats]);
   const under = frame.field.y + frame.field.height;
@@ -39,14 +61,8 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
     }),
     ...probeMarks(frame, places),
     ...laterMarks(frame),
-    ...foot.marks.map((mark) => ({ ...mark, y: mark.y + under })),
   ];
-  const lit = new Set([input.selection, ...foot.counted]);
-  return marks
-    .filter(({ layer }) => input.show.has(layer))
-    .map((mark) =>
-      mark.is && lit.has(mark.is.entity) ? { ...mark, look: `${mark.look} lit` } : mark,
-    );
+  return { marks, under };
 }
 
 function verdictOf({ review, show }: Frame, { name }: NodeBox) {

@@ -2,7 +2,10 @@ import type { Pod, Taint, Toleration } from '../../../../kube/types';
 
 /** Which taints a pod tolerates (component-helpers scheduling/corev1/helpers.go, api core/v1/toleration.go). */
 
-export function tolerates({ spec: { tolerations = [] } }: Pod, taint: Taint): boolean {
+export function tolerates(
+  { spec: { tolerations = [] } }: Pick<Pod, 'spec'>,
+  taint: Taint,
+): boolean {
   return tolerations.some((one) => isFor(one, taint));
 }
 
