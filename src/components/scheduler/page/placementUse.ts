@@ -1,5 +1,5 @@
 import { milliValueOf } from '../../../kube/quantity';
-import { DEFAULT_SCHEDULER, strategyOf } from '../configuration';
+import { schedulerNameOf, strategyOf } from '../configuration';
 import type { StagedNode, StagedPod } from '../placement';
 import { isOver, isWaiting, SEAM, type Stage } from './placementFrame';
 import { type Area, fitted, type Mark, widthOf } from './placementMarks';
@@ -189,7 +189,7 @@ export function bySchedulers(stage: Stage): Arrangement {
   const profiles = [...stage.instant.objects.values()].flatMap((one) =>
     one.kind === 'scheduler' ? one.configuration.profiles : [],
   );
-  const tastes = new Map(profiles.map((one) => [one.schedulerName ?? DEFAULT_SCHEDULER, strategyOf(one)]));
+  const tastes = new Map(profiles.map((one) => [schedulerNameOf(one), strategyOf(one).type]));
   const names = [...tastes.keys()].sort();
   const [gap, pad, tall, head] = isNarrow ? [6, 6, 34, 26] : [32, 12, 52, 42];
   const height = Math.min(room.height - 60, isNarrow ? 216 : 420);
