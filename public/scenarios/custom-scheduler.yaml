@@ -78,6 +78,7 @@ moments:
   packed: { when: { path: objects.pods.default/batch.spec.nodeName, equals: node-1 } }
   third: { when: { path: pods.total, equals: 4 } }
   minute: { when: { path: pods.total, equals: 4 }, plus: 60s }
+  # What is counted lies between two events: this is the first request behind the minute.
   later: { when: { event: { type: ApiRequest }, after: minute } }
 poster: { moment: third }
 expect:

@@ -67,7 +67,11 @@ timeline:
         metadata: { name: small }
         spec:
           containers:
-            - { name: small, image: "small:1", resources: { requests: { cpu: 100m }, limits: { cpu: 8 } } }
+            - {
+                name: small,
+                image: "small:1",
+                resources: { requests: { cpu: 100m }, limits: { cpu: 8 } },
+              }
   - { at: 13s, name: delete, do: delete, object: pod/mail }
 moments:
   came: { when: { path: pods.total, equals: 4 } }

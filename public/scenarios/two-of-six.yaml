@@ -158,7 +158,7 @@ lesson:
         when: { moment: six }
     noteRef: S8
   - stop: { moment: six, plus: 100ms }
-    show: [nodes, waiting, pods, spread, counts, taints, reasons]
+    show: [nodes, waiting, pods, spread, taints, reasons]
     clauses:
       - en: "The old message had named both reasons."
         ko: "처음 메시지에 두 이유가 다 있었어요."

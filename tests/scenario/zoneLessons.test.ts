@@ -4,10 +4,11 @@ import { fetchAnswers } from '../../src/components/list';
 import { layoutPlacement } from '../../src/components/scheduler/page/placementLayout';
 import { answerOf, resolveMoment } from '../../src/player/lesson';
 import { Film } from '../../src/player/paced';
+import { Runs } from '../../src/player/runs';
 import { sceneOf } from '../../src/player/scene';
 import { lookUp, outcomeOf } from '../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../src/scenario/types';
-import { historyFor } from '../support/parts';
+import { partsFor } from '../support/parts';
 import { SHIPPED, told } from './shipped';
 
 /** Lessons about use, zones and schedulers: what they only claim is so, and their pictures say what their words do. */
@@ -20,16 +21,28 @@ function lesson(id: string) {
 }
 
 function endOf(scenario: Scenario, actions: readonly UserAction[] = []) {
-  const run = historyFor({ scenario, seed: scenario.seed, actions });
+  const run = new Runs(scenario, scenario.seed, partsFor(scenario.cluster)).open(actions);
   return outcomeOf(run.worldAt(run.length), run.watched);
 }
 
 const REFUSAL = 'events.reasons.FailedScheduling.message';
 
 test.each([
-  ['requests-limits', { 'pods.ready': 4, 'machines.node-1.cpu.requested': 0.82, 'machines.node-1.cpu.used': 0.82 }],
-  ['near-data', { 'pods.pending': 1, [REFUSAL]: expect.stringMatching(/1 .* pod affinity rules, 2 Insufficient cpu/) }],
-  ['zone-spread', { 'pods.pending': 2, [REFUSAL]: expect.stringMatching(/3 node.* topology spread/) }],
+  [
+    'requests-limits',
+    { 'pods.ready': 4, 'machines.node-1.cpu.requested': 0.82, 'machines.node-1.cpu.used': 0.82 },
+  ],
+  [
+    'near-data',
+    {
+      'pods.pending': 1,
+      [REFUSAL]: expect.stringMatching(/1 .* pod affinity rules, 2 Insufficient cpu/),
+    },
+  ],
+  [
+    'zone-spread',
+    { 'pods.pending': 2, [REFUSAL]: expect.stringMatching(/3 node.* topology spread/) },
+  ],
   ['custom-scheduler', { 'pods.failed': 1, 'events.reasons.OutOfcpu.count': 1 }],
   ['two-of-six', { 'pods.ready': 6, 'pods.nodes.node-3.ready': 2 }],
 ])('the challenge of %s leads where it should', (id, wanted) => {
@@ -39,7 +52,8 @@ test.each([
     actions.map((action) => ({ at: end + 1 + i * 2_000_000, action })),
   );
   const outcome = endOf(scenario, done);
-  for (const [path, value] of Object.entries(wanted)) expect(lookUp(outcome, path), path).toEqual(value);
+  for (const [path, value] of Object.entries(wanted))
+    expect(lookUp(outcome, path), path).toEqual(value);
 });
 
 test.each([
@@ -56,12 +70,25 @@ const DESK = { width: 1_366, height: 528 };
 /** `number` is counted from 1. */
 function picture(id: string, number: number) {
   const { scenario, history, branchOf } = lesson(id);
-  const place = { history, branchOf, world: history.worldAt(0), at: 0, step: 0, branch: () => history };
+  const place = {
+    history,
+    branchOf,
+    world: history.worldAt(0),
+    at: 0,
+    step: 0,
+    branch: () => history,
+  };
   const film = new Film(sceneOf(place, number - 1, components) ?? expect.fail('no scene'), 0);
   const shows = scenario.lesson.map(({ scene }) => scene?.show ?? []);
   const layers = { show: new Set(shows[number - 1]), ever: new Set(shows.flat()) };
   return (size = DESK, millis = Number.POSITIVE_INFINITY) =>
-    layoutPlacement({ ...layers, instant: film.shot(millis), room: sharesOf(size, 'below').room, lang: 'en', selection: null });
+    layoutPlacement({
+      ...layers,
+      instant: film.shot(millis),
+      room: sharesOf(size, 'below').room,
+      lang: 'en',
+      selection: null,
+    });
 }
 
 test.each([
@@ -76,8 +103,14 @@ test.each([
   for (const size of [DESK, { width: 390, height: 556 }]) {
     const marks = drawn(size);
     const { room } = sharesOf(size, 'below');
-    expect(marks.flatMap(({ words = [] }) => words.map(({ text }) => text))).toEqual(expect.arrayContaining(said));
-    expect(marks.filter(({ x, y, width, height }) => x + width > size.width || y + height > room.height + 1)).toEqual([]);
+    expect(marks.flatMap(({ words = [] }) => words.map(({ text }) => text))).toEqual(
+      expect.arrayContaining(said),
+    );
+    expect(
+      marks.filter(
+        ({ x, y, width, height }) => x + width > size.width || y + height > room.height + 1,
+      ),
+    ).toEqual([]);
   }
 });
 

@@ -102,6 +102,60 @@ const scheduler: readonly Claim[] = [
     },
     margin: null,
   },
+  {
+    code: 'S2',
+    topic: { en: 'Filtering and scoring', ko: '필터링과 스코어링' },
+    claim: {
+      en: 'Filtering checks resource needs (cpu, memory, storage), where requests and limits come in; scoring then looks for the best of what is left.',
+      ko: '필터링은 리소스 요구를 확인하고(request와 limit), 스코어링은 남은 노드 중 최적을 찾는다.',
+    },
+    margin: {
+      en: 'Requests decide; limits do not take part.',
+      ko: 'request가 정해요. limit은 끼지 않아요.',
+    },
+  },
+  {
+    code: 'S6',
+    topic: { en: 'Taints and tolerations', ko: '테인트와 톨러레이션' },
+    claim: {
+      en: 'Taint effects: NoSchedule keeps pods away; NoExecute schedules them but evicts; PreferNoSchedule keeps them away if possible. A toleration lets a pod run there nevertheless.',
+      ko: 'taint 효과는 NoSchedule, NoExecute(뜨지만 축출), PreferNoSchedule이고 toleration이 있으면 뜬다.',
+    },
+    margin: {
+      en: 'NoExecute also blocks scheduling, and evicts what runs.',
+      ko: 'NoExecute는 배치도 막고, 돌던 파드도 내보내요.',
+    },
+  },
+  {
+    code: 'S7',
+    topic: { en: 'Network topology', ko: '네트워크 토폴로지' },
+    claim: {
+      en: 'Network topology is considered to improve bandwidth and latency, e.g. same subnet.',
+      ko: '네트워크 토폴로지를 고려해 같은 서브넷에 배치한다.',
+    },
+    margin: {
+      en: 'Not by default: topology labels, affinity or an own plugin do it.',
+      ko: '기본으로는 아니에요. 토폴로지 라벨과 어피니티, 또는 직접 만든 플러그인이 해요.',
+    },
+  },
+  {
+    code: 'S8',
+    topic: { en: 'Spreading', ko: '분산' },
+    claim: {
+      en: 'Stability: spread containers over places to avoid a single point of failure.',
+      ko: '여러 위치에 분산해 단일 장애 지점을 피한다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'S9',
+    topic: { en: 'A custom scheduler', ko: '커스텀 스케줄러' },
+    claim: {
+      en: 'For special needs one can write a custom scheduler.',
+      ko: '특별한 요구가 있으면 커스텀 스케줄러를 만든다.',
+    },
+    margin: null,
+  },
 ];
 
 const controllers: readonly Claim[] = [

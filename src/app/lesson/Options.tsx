@@ -177,8 +177,9 @@ function optionsOf(
   const picked = guess?.kind === 'entity' ? [guess.entity] : [];
   const right = answer?.kind === 'entity' ? [answer.entity] : [];
   return [...new Set([...right, ...picked])].map((entity) => {
-    const text = entity.slice(entity.lastIndexOf('/') + 1);
-    const because = (ask.others[text] ?? ask.because)?.[lang] ?? null;
+    const name = entity.slice(entity.lastIndexOf('/') + 1);
+    const text = ask.among === 'zone' ? `${texts[lang].zone} ${name}` : name;
+    const because = (ask.others[name] ?? ask.because)?.[lang] ?? null;
     return { key: entity, text, guess: { kind: 'entity', entity }, because };
   });
 }

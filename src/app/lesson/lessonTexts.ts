@@ -27,6 +27,7 @@ interface LessonTexts {
   readonly picture: string;
   readonly options: string;
   readonly pick: string;
+  readonly zone: string;
   readonly yourGuess: string;
   readonly soItIs: string;
   readonly inside: (name: string) => string;
@@ -72,6 +73,7 @@ const en: LessonTexts = {
   nextLesson: 'Next lesson',
   picture: 'Picture',
   options: 'Your guess',
+  zone: 'Zone',
   pick: 'Click it in the picture.',
   yourGuess: 'your guess',
   soItIs: 'so it is',
@@ -116,6 +118,7 @@ const ko: LessonTexts = {
   nextLesson: '다음 레슨',
   picture: '그림',
   options: '예측',
+  zone: '존',
   pick: '그림에서 골라 누르세요.',
   yourGuess: '내 예측',
   soItIs: '실제 결과',

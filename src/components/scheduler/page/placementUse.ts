@@ -56,10 +56,21 @@ export function byUse(stage: Stage): Arrangement {
       layer: 'use',
       is: { entity: `use-${name}`, label: words.uses(name, cpuOf(own), cpuOf(request)) },
     });
-    const empty = { ...place, x: seat.x + own * unit, width: seat.width - own * unit, height: gauge.height };
+    const empty = {
+      ...place,
+      x: seat.x + own * unit,
+      width: seat.width - own * unit,
+      height: gauge.height,
+    };
     const middle = { x: empty.width / 2, y: empty.height / 2, look: 'quiet middle' };
     if (empty.width > 0)
-      seated.push({ ...empty, key: `empty ${one.id}`, look: 'machine', layer: 'seats', words: fitted([words.empty], [small], empty.width, middle) });
+      seated.push({
+        ...empty,
+        key: `empty ${one.id}`,
+        look: 'machine',
+        layer: 'seats',
+        words: fitted([words.empty], [small], empty.width, middle),
+      });
     used += own;
     promised += request;
   }
@@ -191,9 +202,9 @@ export function bySchedulers(stage: Stage): Arrangement {
   );
   const tastes = new Map(profiles.map((one) => [schedulerNameOf(one), strategyOf(one).type]));
   const names = [...tastes.keys()].sort();
-  const [gap, pad, tall, head] = isNarrow ? [6, 6, 34, 26] : [32, 12, 52, 42];
-  const height = Math.min(room.height - 60, isNarrow ? 216 : 420);
-  const top = room.y + 44 + (isNarrow ? 0 : (room.height - 60 - height) / 3);
+  const [gap, pad, tall, head] = isNarrow ? [6, 6, 38, 26] : [32, 12, 52, 42];
+  const height = Math.min(room.height - 60, isNarrow ? 252 : 420);
+  const top = room.y + (isNarrow ? 10 : 44 + (room.height - 60 - height) / 3);
   const stride = (room.width + gap) / (names.length + (isNarrow ? 0.7 : 1));
   const deskOf = (name = ''): Area => {
     const x = room.x + (names.includes(name) ? names.indexOf(name) : names.length) * stride;
@@ -212,9 +223,15 @@ export function bySchedulers(stage: Stage): Arrangement {
       layer: 'schedulers',
       is: { entity: `desk-${name}`, label: words.takes(name) },
       words: [
- ...centred(stage, [name], { ...deskOf(name), height: tall * 0.64 }),
- { text: words.likes[tastes.get(name) ?? 'LeastAllocated'], x: deskOf(name).width / 2, y: tall * 0.74, size: small, look: 'quiet middle' },
-],
+        ...centred(stage, [name], { ...deskOf(name), height: tall * 0.64 }),
+        {
+          text: words.likes[tastes.get(name) ?? 'LeastAllocated'],
+          x: deskOf(name).width / 2,
+          y: tall * 0.74,
+          size: small,
+          look: 'quiet middle',
+        },
+      ],
     }),
   );
   const wide = (names.length * stride) / nodes.length - gap;
@@ -303,7 +320,11 @@ export const usageTexts = {
   en: {
     busy: (percent: number) => `${percent} % busy`,
     empty: 'empty',
-    likes: { LeastAllocated: 'likes empty nodes', MostAllocated: 'likes full nodes', RequestedToCapacityRatio: '' },
+    likes: {
+      LeastAllocated: 'likes empty nodes',
+      MostAllocated: 'likes full nodes',
+      RequestedToCapacityRatio: '',
+    },
     used: (used: number, all: string) => `used: ${used} of ${all}`,
     promised: (sum: number, all: string) => `promised: ${sum} of ${all}`,
     request: (cpu: string) => `request ${cpu}`,
@@ -325,7 +346,11 @@ export const usageTexts = {
   ko: {
     busy: (percent: number) => `사용률 ${percent}%`,
     empty: '비어 있음',
-    likes: { LeastAllocated: '빈 노드를 좋아함', MostAllocated: '찬 노드를 좋아함', RequestedToCapacityRatio: '' },
+    likes: {
+      LeastAllocated: '빈 노드를 좋아함',
+      MostAllocated: '찬 노드를 좋아함',
+      RequestedToCapacityRatio: '',
+    },
     used: (used: number, all: string) => `사용: ${all} 중 ${used}`,
     promised: (sum: number, all: string) => `약속: ${all} 중 ${sum}`,
     request: (cpu: string) => `request ${cpu}`,

@@ -278,7 +278,9 @@ function verdictMarks(stage: Stage, { name, nodes, pods, slot }: Pile): Mark[] {
   // A place is offered only while somebody looks for one.
   if (!isSkewed && !(subject !== null && isWaiting(subject))) return [];
   const place = slot(isSkewed ? count - 1 : pods.length);
-  const wordings = isSkewed ? words.against(count, Number(least)) : [refusal ? words.closed : texts[lang].fits];
+  const wordings = isSkewed
+    ? words.against(count, Number(least))
+    : [refusal ? words.closed : texts[lang].fits];
   const [sign, tone] = refusal === undefined ? ['✓', 'yes'] : ['✗', 'no'];
   const middle = { x: place.width / 2, y: place.height / 2, look: `middle ${tone}` };
   const said = wordings.map((text) => `${sign} ${text}`);
@@ -313,7 +315,10 @@ function reasonMarks(stage: Stage, piles: readonly Pile[]): Mark[] {
     const lines = wrapped(part.text, size * 1.2, width).map((text): Line => [text, size, 'mono']);
     return [
       { key: `brace ${i}`, look: 'fuse', layer: 'reasons', x, y, width, height: 3 },
-      written({ key: `reason ${i}`, layer: 'reasons', x, y: y + 6, is }, [...(stage.isNarrow ? [] : [[zoneTexts[lang].oldEvent, small, 'quiet'] as const]), ...lines]),
+      written({ key: `reason ${i}`, layer: 'reasons', x, y: y + 6, is }, [
+        ...(stage.isNarrow ? [] : [[zoneTexts[lang].oldEvent, small, 'quiet'] as const]),
+        ...lines,
+      ]),
     ];
   });
 }
@@ -451,7 +456,15 @@ function talkMarks(stage: Stage, seats: ReadonlyMap<string, Area>, field: Area):
 function tagOn({ x, y }: Point, [text, size, look = '']: Line): Omit<Mark, 'key'> {
   const [width, height] = [widthOf(text, size) + size, size * 1.5];
   const words = [{ text, x: width / 2, y: height / 2, size, look: `${look} middle` }];
-  return { x: x - width / 2, y: y - height / 2, width, height, look: 'badge', layer: 'talk', words };
+  return {
+    x: x - width / 2,
+    y: y - height / 2,
+    width,
+    height,
+    look: 'badge',
+    layer: 'talk',
+    words,
+  };
 }
 
 export function legOf({ x, y }: Point, to: Point): Area {
