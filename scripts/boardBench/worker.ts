@@ -21,6 +21,8 @@ import { readDocument } from '../../src/scenario/read';
 const NODES = 5_000;
 const PODS = 30_000;
 
+const STAMPS = { uid: '', resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
+
 const read = readDocument({
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
@@ -28,7 +30,7 @@ const read = readDocument({
   cluster: { nodes: 0 },
 });
 if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-const founded = part.found(read.scenario.cluster, 1)[0]?.state as SchedulerState; // it founds no others
+const founded = part.found(read.scenario.cluster, 1, [])[0]?.state as SchedulerState; // it founds no others
 
 let draws = 0;
 function draw(max: number): number {
@@ -41,7 +43,7 @@ function nodeOf(name: string, i: number): Node {
   return {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { name, labels },
+    metadata: { ...STAMPS, name, labels },
     spec: { taints: i % 7 === 0 ? [{ key: 'gpu', effect: 'NoSchedule' }] : [] },
     status: { allocatable: { cpu: '8', memory: '32Gi', pods: '110' } },
   };
@@ -52,7 +54,8 @@ function podOf(name: string, cpu: number, spec: Partial<Pod['spec']>): Pod {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name, namespace: 'default', labels: { app: `app-${draw(9)}` } },
+    metadata: { ...STAMPS, name, namespace: 'default', labels: { app: `app-${draw(9)}` } },
+    status: {},
     spec: { containers: [{ name: 'app', image: 'app', resources }], ...spec },
   };
 }

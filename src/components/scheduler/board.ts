@@ -149,8 +149,8 @@ function queueOf(state: SchedulerState): Queue {
   const { queue, cycle, bindings } = state;
   const inPart = (part: QueuedPod['part']) =>
     [...queue.order[part].values()].flatMap((key) => queue.pods.get(key) ?? []);
-  const inHand = [...bindings.values(), ...(cycle === null ? [] : [cycle])];
-  const phases = new Map(inHand.map(({ queued, chart }) => [queued, String(chart.value)]));
+  const phases = new Map([...bindings.values()].map(({ queued, node }) => [queued, `→ ${node}`]));
+  if (cycle !== null) phases.set(cycle.queued, String(cycle.chart.value));
   const lane = (pods: readonly QueuedPod[], until: (one: QueuedPod) => Micros | null) =>
     some(pods, IN_A_LANE, (one) => ({
       key: keyOf(one.pod),

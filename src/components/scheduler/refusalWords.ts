@@ -123,7 +123,8 @@ export const refusalTexts = {
     portTaken: (v: Values) => `port ${v.port} taken by ${v.pod}`,
     full: (v: Values) => `full: ${v.used} of ${v.allocatable} pods`,
     short: (v: Values) => `${v.resource}: wants ${v.request}, ${v.free} free`,
-    skewed: (v: Values) => `would make ${v.count} in ${v.domain} against ${v.least}, maxSkew ${v.maxSkew}`,
+    skewed: (v: Values) =>
+      `would make ${v.count} in ${v.domain} against ${v.least}, maxSkew ${v.maxSkew}`,
     runs: (v: Values) => `runs ${v.pod}`,
     runsIn: (v: Values, domain: string) => `${v.pod} runs in ${domain}`,
     alone: 'runs no pod that it must be near',

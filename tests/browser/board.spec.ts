@@ -1,0 +1,89 @@
+import type { Locator, Page } from '@playwright/test';
+import { formatLink } from '../../src/link/link';
+import { BOARD } from '../support/boardScenario';
+import { expect, expectAccessible, open, snapshot, test } from './support/test';
+
+const FULL = process.env.ORRERY_FULL === '1';
+
+async function openBoard(page: Page, theme: 'light' | 'dark' | 'projector'): Promise<void> {
+  const route = { kind: 'custom', document: BOARD } as const;
+  await open(page, await formatLink({ route, view: { t: 8e6, lang: 'en', theme } }));
+}
+
+async function moveTo(page: Page, target: Locator): Promise<void> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 });
+}
+
+test('the board says why, by pointer and by keyboard', async ({ page }) => {
+  await openBoard(page, 'light');
+  const why = page.locator('.ng-why');
+  const button = (name: string) => page.locator('#stage').getByRole('button', { name });
+
+  await test.step('each fragment lights as many nodes as it says, and a node its fragments', async () => {
+    await expect(page.locator('[data-new=true]')).toHaveText('+ tolerates maintenance');
+    await button('Earlier attempt').click();
+    const fragments = page.locator('[data-fragment]');
+    await expect(fragments).toHaveCount(8);
+    for (const fragment of await fragments.all()) {
+      await fragment.focus();
+      await expect(fragment).toHaveAttribute('data-lit', 'true');
+      const count = Number.parseInt((await fragment.textContent()) ?? '', 10);
+      await expect(page.locator('[data-node][data-lit=true]')).toHaveCount(count);
+    }
+    for (const key of ['Tab', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'ArrowLeft'])
+      await page.keyboard.press(key);
+    await expect(page.locator('[data-fragment][data-lit=true]')).toHaveText([
+      '1 Insufficient memory',
+      '2 Insufficient cpu',
+      '3 No preemption victims found for incoming pod',
+    ]);
+    await expect(why).toContainText('node-a2, InterPodAffinity: Not run: NodeResourcesFit');
+    // The arrows were the grid's, not the timeline's.
+    expect((await snapshot(page)).at).toBe(8e6);
+    await expectAccessible(page);
+    await button('go to 5.').click();
+    await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout-2');
+  });
+
+  await test.step('why not here?', async () => {
+    await button('Packing').click();
+    for (const [tile, node, answer] of [
+      ['button.board-tile', 'node-a1', 'Why not node-a1? cpu: wants 1500m, 800m free'],
+      ['[data-pod="default/db-2"]', 'node-b2', 'Why not node-b2? cpu: wants 3, 2500m free'],
+    ] as const) {
+      await moveTo(page, page.locator(tile));
+      await page.mouse.down();
+      await moveTo(page, page.locator(`[data-node=${node}]`));
+      await expect(why).toContainText(answer);
+      await page.mouse.up();
+    }
+    await page.getByRole('listbox', { name: 'Why not here?' }).focus();
+    for (const key of ['Control+Home', 'ArrowRight']) await page.keyboard.press(key);
+    await expect(why).toContainText('It is on node-a2.');
+  });
+
+  await test.step('it takes turns with the map, and follows the selection', async () => {
+    await button('Show the whole cluster').click();
+    await expect(page.locator('[data-panel]')).toHaveAttribute('data-panel', 'cluster');
+    await button('Show the scheduler’s board').click();
+    await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('default/db-2');
+  });
+});
+
+for (const theme of FULL ? (['light', 'dark', 'projector'] as const) : [])
+  test(`every view of the board is accessible: ${theme}`, async ({ page }) => {
+    test.slow();
+    await openBoard(page, theme);
+    const views = {
+      Matrix: '.ng-matrix',
+      Packing: '.board-floor',
+      Topology: '.board-tree',
+      Profiles: '.board-both',
+    };
+    for (const [name, view] of Object.entries(views)) {
+      await page.getByRole('button', { name }).click();
+      await page.locator(view).press('ArrowDown');
+      await expectAccessible(page);
+    }
+  });

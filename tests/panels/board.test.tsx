@@ -1,0 +1,282 @@
+import fc from 'fast-check';
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { type Case, comparisonOf, floorOf, treeOf } from '../../src/components/scheduler/nodeViews';
+import { demandsOf } from '../../src/components/scheduler/page/Demands';
+import { FailedMessage, useLink } from '../../src/components/scheduler/page/FailedMessage';
+import { Matrix, sayCell } from '../../src/components/scheduler/page/Matrix';
+import { Packing } from '../../src/components/scheduler/page/Packing';
+import { marksOf, planOf } from '../../src/components/scheduler/page/packingMarks';
+import { QueueStrip } from '../../src/components/scheduler/page/QueueStrip';
+import { printAmount } from '../../src/components/scheduler/refusalWords';
+import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
+import { itemAt, type Shelf, sheetOf, verdictOf } from '../../src/components/scheduler/sheet';
+import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
+import { profileOf } from '../../src/components/scheduler/sim/plugins';
+import type { Review } from '../../src/components/scheduler/types';
+import { milliValueOf, unitsOf } from '../../src/kube/quantity';
+import type { KubeObject, Pod } from '../../src/kube/types';
+import { InProcessPlayer } from '../../src/player/inProcess';
+import { readDocument } from '../../src/scenario/read';
+import { BOARD, podOf } from '../support/boardScenario';
+import { schedulerWorlds, ZONE } from '../support/schedulerWorlds';
+
+// @vitest-environment happy-dom
+
+const release = { minor: 34, patch: 3, featureGates: {} };
+const profile = profileOf(release);
+const scheduler = { release, configuration: { profiles: [{}] } } as unknown as Case['scheduler'];
+
+const all = <T,>(shelf: Shelf<T> | undefined) =>
+  shelf === undefined
+    ? expect.fail('no answer')
+    : [...shelf.ends.keys()].map((i) => itemAt(shelf, i) as T);
+const caseOf = (pod: object, objects: readonly object[]): Case => ({
+  scheduler,
+  pod: pod as Pod,
+  snapshot: snapshotFrom(objects as KubeObject[]),
+  home: '',
+});
+/** Every third one is cordoned. */
+const nodesOf = (count: number) =>
+  Array.from({ length: count }, (_, i) => ({
+    kind: 'Node',
+    metadata: { name: `n${1000 + i}` },
+    spec: { unschedulable: i % 3 === 2 },
+    status: { allocatable: { cpu: '4', memory: '8Gi', pods: '110' } },
+  }));
+
+async function playerOf(document: object) {
+  const read = readDocument(document);
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+  const player = new InProcessPlayer();
+  await player.load({ scenario: read.scenario, seed: 1, actions: [] });
+  const boardAt = async (seconds: number, pod = '') => {
+    await player.seek({ at: seconds * 1e6 });
+    return player.query('schedulingBoard', { pod, search: '' });
+  };
+  return { player, boardAt };
+}
+
+function mount(drawing: ReactNode): HTMLElement {
+  vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
+  const box = document.createElement('div');
+  const root = createRoot(box);
+  act(() => root.render(drawing));
+  onTestFinished(() => {
+    act(() => root.unmount());
+    vi.unstubAllGlobals();
+  });
+  return box;
+}
+
+function pressControlEnd(on: Element | null): void {
+  act(
+    () =>
+      void on?.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'End', ctrlKey: true, bubbles: true }),
+      ),
+  );
+}
+
+test('an amount is printed exactly', () => {
+  const amounts = fc.tuple(fc.nat(5_000), fc.constantFrom(1, 1e3, 1e6, 2 ** 20, 2 ** 30));
+  fc.assert(
+    fc.property(amounts, ([count, unit]) => {
+      expect(unitsOf(printAmount('memory', count * unit))).toBe(count * unit);
+      expect(milliValueOf(printAmount('cpu', count))).toBe(count);
+    }),
+  );
+});
+
+describe('in random worlds', () => {
+  const cases = schedulerWorlds.map(({ nodes, pods: [pod = {}, ...others] }) =>
+    caseOf(pod, [
+      ...nodes,
+      ...others.map((one, i) => ({
+        ...one,
+        spec: { ...one.spec, nodeName: `n${i % nodes.length}` },
+      })),
+    ]),
+  );
+
+  test('solid crosses are the refusals that the scheduler heard, and every cell says why', () => {
+    fc.assert(
+      fc.property(cases, ({ pod, snapshot }) => {
+        const sheet = sheetOf(reviewOf(profile, pod, snapshot));
+        const cells = all(sheet.rows).flatMap((row) =>
+          sheet.filters.map(({ plugin }, at) => ({ row, plugin, at })),
+        );
+        const crosses = cells.filter(({ row, at }) => verdictOf(sheet, row, at) === 'refused');
+        const { refusals } = findFeasibleNodes(profile, pod, snapshot);
+        expect(crosses.map(({ row, plugin }) => row.name + plugin).sort()).toEqual(
+          refusals.map(({ node, plugin }) => node + plugin).sort(),
+        );
+        for (const lang of ['en', 'ko'] as const) {
+          const said = cells.map(({ row, at }) => sayCell({ sheet, row, lang }, at));
+          expect([...said, ...demandsOf(pod, lang).keys()].join('\n')).not.toMatch(
+            /undefined|NaN|node\(s\)|^$/m,
+          );
+        }
+      }),
+    );
+  });
+
+  test('a zone is over the line exactly if the filter refuses its nodes', () => {
+    fc.assert(
+      fc.property(cases, fc.integer({ min: 1, max: 3 }), (found, minDomains) => {
+        const labelSelector = { matchLabels: { app: 'web' } };
+        const rule = {
+          topologyKey: ZONE,
+          maxSkew: 1,
+          minDomains,
+          whenUnsatisfiable: 'DoNotSchedule',
+          labelSelector,
+        } as const;
+        const pod = {
+          ...found.pod,
+          spec: { ...found.pod.spec, topologySpreadConstraints: [rule] },
+        };
+        let skew: number | null = null;
+        for (const one of all(treeOf({ ...found, pod }, { constraint: 0, toggled: [] }).branches))
+          if (one.key === ZONE) skew = one.skew;
+          else if (skew !== null)
+            expect(one.refusals.some(({ plugin }) => plugin === 'PodTopologySpread')).toBe(
+              skew > 1,
+            );
+      }),
+    );
+  });
+});
+
+describe('in a run', () => {
+  const run = playerOf(BOARD);
+  const pod = 'default/checkout-2';
+
+  test('the queue says who waits for what', async () => {
+    const { boardAt } = await run;
+    expect((await boardAt(0)).pod).toBeNull();
+    const { queues, unowned, pod: shown } = await boardAt(6);
+    expect(shown?.metadata.name).toBe('checkout-2');
+    expect(unowned.first).toEqual([{ key: 'default/mailer', schedulerName: 'typo' }]);
+    const { gated, unschedulable } = queues[0]?.lanes ?? expect.fail('no queue');
+    expect(gated.first.map(({ wokenBy }) => wokenBy)).toEqual([
+      { TargetPod: ['UpdatePodSchedulingGatesEliminated'] },
+    ]);
+    expect(unschedulable.first[0]?.wokenBy.TargetPod).toContain('UpdatePodToleration');
+    expect(unschedulable.first[0]?.until).toBeGreaterThan(305e6);
+  });
+
+  test('an attempt is compared with the one before', async () => {
+    const { boardAt, player } = await run;
+    const [before, event] = (await boardAt(8, pod)).attempts.map((one) => one.event);
+    const sheet = await player.query('schedulingSheet', { pod, event, before });
+    expect(sheet).toMatchObject({ node: 'node-a3', changes: { came: 0, went: 0, turned: 2 } });
+    expect(all(sheet?.rows)[0]).toMatchObject({ name: 'node-a3', turned: ['TaintToleration'] });
+  });
+
+  test('a pod that is carried is not in its own way, and sticks out where it lacks room', async () => {
+    const { boardAt, player } = await run;
+    await boardAt(8);
+    const floor = (await player.query('schedulingFloor', { pod })) ?? expect.fail('no floor');
+    const boxes = all(floor.boxes);
+    expect(boxes.find(({ name }) => name === floor.home)).toMatchObject({
+      tiles: [],
+      refusals: [],
+    });
+    const over = boxes.filter((box) => {
+      const edges = marksOf(floor, planOf(floor, 800, 12), box, 0).map(({ x, width }) => x + width);
+      return Number(edges.at(-1)) > Number(edges[0]);
+    });
+    expect(over.map(({ name }) => name)).toEqual(['node-a1', 'node-a2', 'node-c1']);
+  });
+
+  test('a back-off counts down, and a namesake inherits no attempts', async () => {
+    const web = { do: 'apply', objects: [podOf('web', '1', '1Gi')] };
+    const { boardAt } = await playerOf({
+      ...BOARD,
+      cluster: { nodes: 1 },
+      featureGates: { SchedulerPopFromBackoffQ: false },
+      objects: [],
+      timeline: [
+        { at: '4s', do: 'cordon', node: 'node-a' },
+        { at: '5s', ...web },
+        { at: '5.2s', do: 'uncordon', node: 'node-a' },
+        { at: '8s', do: 'delete', object: 'pod/web', gracePeriod: 0 },
+        { at: '8.5s', ...web },
+      ],
+    });
+    const box = mount(
+      <QueueStrip board={await boardAt(5.7)} now={5.7e6} lang="en" onChoose={() => {}} />,
+    );
+    expect(box.querySelector('[data-queue=backoff]')?.textContent).toMatch(
+      /web0\.[34] s of 1\.0 s left/,
+    );
+    expect((await boardAt(7.9)).attempts).toHaveLength(2);
+    expect((await boardAt(9)).attempts).toHaveLength(1);
+  });
+});
+
+test('two strategies take different nodes', () => {
+  const found = caseOf(podOf('web', '1', '2Gi'), [
+    ...nodesOf(2),
+    podOf('db', '2', '4Gi', { nodeName: 'n1000' }),
+  ]);
+  expect(comparisonOf(found, [], []).sides).toMatchObject([
+    { name: 'default-scheduler, LeastAllocated', tied: ['n1001'] },
+    { name: 'default-scheduler, MostAllocated', tied: ['n1000'] },
+  ]);
+});
+
+function Both({ review }: { readonly review: Review }) {
+  const link = useLink(review.wording);
+  return (
+    <>
+      <FailedMessage wording={review.wording} link={link} />
+      <Matrix review={review} link={link} lang="en" />
+    </>
+  );
+}
+
+describe('among 600 nodes', () => {
+  const found = caseOf(podOf('web', '1', '1Gi'), nodesOf(600));
+
+  test('the keyboard reaches the last one, which was not asked', () => {
+    const box = mount(<Both review={reviewOf(profile, found.pod, found.snapshot)} />);
+    pressControlEnd(box.querySelector('[role=grid]'));
+    expect(box.querySelector('.ng-why')?.textContent).toMatch(
+      /^n1599: cordoned .* Not asked: 276 feasible/,
+    );
+    expect(box.querySelectorAll('[data-node]').length).toBeLessThan(30);
+  });
+
+  test('a fragment that is pressed leaves the rows that it counts', () => {
+    const box = mount(
+      <Both
+        review={reviewOf(profile, podOf('big', '5', '1Gi') as unknown as Pod, found.snapshot)}
+      />,
+    );
+    const counted = [...box.querySelectorAll<HTMLElement>('[data-fragment]')].map((fragment) => {
+      act(() => fragment.click());
+      return [
+        Number.parseInt(fragment.textContent, 10),
+        Number(box.querySelector('[role=grid]')?.getAttribute('aria-rowcount')) - 1,
+      ];
+    });
+    expect(counted).toEqual([200, 400, 600].map((count) => [count, count]));
+  });
+
+  test('packing is a canvas, whose twin says what it shows', () => {
+    const box = mount(
+      <Packing floor={floorOf(found)} lang="en" height={300} onChoose={() => {}} />,
+    );
+    expect([...box.querySelectorAll('canvas, svg')].map(({ localName }) => localName)).toEqual([
+      'canvas',
+    ]);
+    pressControlEnd(box.querySelector('[role=listbox]'));
+    expect(
+      box.querySelector('[aria-selected=true][aria-posinset="600"]')?.getAttribute('aria-label'),
+    ).toBe('n1599: cordoned');
+  });
+});
