@@ -39,7 +39,7 @@ export async function simulate(
 ): Promise<number> {
   const { scenario } = input;
   const { events } = options;
-  const parts = await partsOf(scenario.cluster);
+  const parts = await partsOf(scenario.cluster, input);
   const bounds = events === null ? BOUNDS : boundsUpTo(events);
   const runs = new Runs(scenario, input.seed, parts, bounds);
   const history = runs.open(input.actions);

@@ -271,6 +271,8 @@ export type Recall = (id: EventId) => SimEvent | undefined;
 export interface SimPart {
   /** Kinds of its entities: what stands before the first slash of their ids. */
   readonly kinds: readonly string[];
+  /** Fetches what it needs only for some settings or deeds; `written` = plain data that holds them, at any depth. */
+  prepare?(written: object): Promise<void>;
   /** Who reacts for an entity. */
   reacting(cluster: ClusterSpec): (id: EntityId) => Component;
   /** Its entities before time 0, in their order; `later` = what `joining` says. */
@@ -291,7 +293,11 @@ export interface SimPart {
   /** Kind of the entities whose events alone change that; absent = any event may. */
   readonly outcomeFrom?: string;
   /** What of the document it was asked for and has refused; `timeline` = what the document does, in its order. */
-  refused?(world: ClusterWorld, timeline: readonly Deed[]): readonly Refused[];
+  refused?(
+    world: ClusterWorld,
+    timeline: readonly Deed[],
+    cluster: ClusterSpec,
+  ): readonly Refused[];
   /** The statecharts that run inside one of its entities, its own first; null = there is no such entity. */
   actors?(
     look: Pick<Look, 'world' | 'at' | 'watched'>,

@@ -140,11 +140,12 @@ function isKubernetes({ kube }: ClusterSpec): boolean {
   return kube !== null;
 }
 
-/** Fetches the components of a run. */
-export async function partsOf(cluster: ClusterSpec): Promise<Parts> {
+/** Fetches the components of a run; `written` = all that may be done in it, its settings included. */
+export async function partsOf(cluster: ClusterSpec, written: object = cluster): Promise<Parts> {
   const parts = await Promise.all(
     COMPONENTS.filter(({ isIn }) => isIn(cluster)).map(({ part }) => part()),
   );
+  await Promise.all(parts.map((part) => part.prepare?.(written)));
   return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
 }
 

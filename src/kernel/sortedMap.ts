@@ -74,6 +74,30 @@ export class SortedMap<V> implements Iterable<readonly [string, V]> {
     return next;
   }
 
+  /** What `before` has and this one has not, and the other way round; runs that both share are not looked into. */
+  changesSince(before: SortedMap<V>): { readonly gone: V[]; readonly come: V[] } {
+    const [gone, come]: [V[], V[]] = [[], []];
+    for (let i = 0, k = 0; i < before.runs.length || k < this.runs.length; ) {
+      const old = before.runs[i];
+      const now = this.runs[k];
+      if (old !== undefined && old.keys === now?.keys) {
+        if (old !== now) {
+          gone.push(...old.values.filter((value, at) => value !== now.values[at]));
+          come.push(...now.values.filter((value, at) => value !== old.values[at]));
+        }
+        i += 1;
+        k += 1;
+      } else if (now === undefined || (old !== undefined && firstOf(old) <= firstOf(now))) {
+        gone.push(...missingIn(this, old));
+        i += 1;
+      } else {
+        come.push(...missingIn(before, now));
+        k += 1;
+      }
+    }
+    return { gone, come };
+  }
+
   *keys(): IterableIterator<string> {
     for (const { keys } of this.runs) yield* keys;
   }
@@ -117,6 +141,14 @@ interface Run<V> {
 const LONGEST = 64;
 /** How far runs are filled when a map is made at once: room for some more each. */
 const FILLED = 48;
+
+function firstOf<V>({ keys }: Run<V>): string {
+  return keys[0] ?? '';
+}
+
+function missingIn<V>(map: SortedMap<V>, run: Run<V> | undefined): V[] {
+  return run?.values.filter((value, at) => map.get(run.keys[at] ?? '') !== value) ?? [];
+}
 
 function halves<V>({ keys, values }: Run<V>): Run<V>[] {
   const middle = keys.length >> 1;

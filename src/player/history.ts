@@ -211,7 +211,9 @@ export class History {
   get refused(): readonly Refused[] {
     const parts = new Set(Object.values(this.parts));
     const timeline = this.input.scenario.timeline.map(({ action }) => action);
-    return [...parts].flatMap((part) => part.refused?.(this.newest, timeline) ?? []);
+    return [...parts].flatMap(
+      (part) => part.refused?.(this.newest, timeline, this.input.scenario.cluster) ?? [],
+    );
   }
 
   /** Runs the events between two steps again, for whoever wants to see the world after each. */
@@ -281,7 +283,7 @@ function oneOf<T>(parts: Parts, say: (part: SimPart) => T | undefined): T | null
 
 /** A run with the components that it has. */
 export async function historyOf(input: RunInput, bounds: Bounds = BOUNDS): Promise<History> {
-  return new History(input, await partsOf(input.scenario.cluster), null, bounds);
+  return new History(input, await partsOf(input.scenario.cluster, input), null, bounds);
 }
 
 /** Events between two checkpoints. A checkpoint is a reference, a seek re-runs at the most this many. */

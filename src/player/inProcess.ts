@@ -151,7 +151,7 @@ export class InProcessPlayer implements Player {
   private async begin(input: RunInput, opening: Opening): Promise<OpenRun> {
     this.opened += 1;
     const ticket = this.opened;
-    const parts = await partsOf(input.scenario.cluster);
+    const parts = await partsOf(input.scenario.cluster, [input, opening.others]);
     if (ticket !== this.opened) throw new Superseded();
     // Branches of one scenario share their past, so they are kept together.
     if (this.runs?.holds(input) !== true)

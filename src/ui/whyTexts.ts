@@ -107,15 +107,17 @@ const en: WhyTexts = {
       `No node can take ${v.pod}.${v.tried ? ` It was last tried at ${v.tried} s.` : ''}`,
     podPreempts: (v) =>
       `${v.pod} is more important: ${v.count === 1 ? '1 pod has' : `${v.count} pods have`} to leave ${v.node} for it.`,
+    podUnscored: (v) => `${v.pod} would fit, but a score plugin has failed. It is tried again.`,
     podRejected: (v) => `${v.pod} could not be written on its node. The scheduler tries it again.`,
     podBound: (v) => `${v.pod} has its node: the API server has written ${v.node} on it.`,
     podBinding: (v) => `${v.pod} goes to ${v.node}. The API server is writing it down.`,
-    podSought: (v) => `The scheduler is looking for a node for ${v.pod}.`,
-    podQueued: (v) => `${v.pod} waits until the scheduler has time for it.`,
+    podSought: (v) => `${v.scheduler} is looking for a node for ${v.pod}.`,
+    podQueued: (v) => `${v.pod} waits until ${v.scheduler} has time for it.`,
     podGated: (v) => `${v.pod} is not tried before its gates are gone.`,
     podOfNobody: (v) =>
       `${v.pod} asks for the scheduler ${v.scheduler}. Nobody has that name, so it waits, and nobody says why.`,
-    noScheduler: (v) => `${v.pod} has no node, and no scheduler works that could find one.`,
+    noScheduler: (v) =>
+      `${v.pod} has no node, and ${v.scheduler}, which would find one, does not work.`,
     podUntended: (v) => `The kubelet of ${v.node} does not run: nobody looks after ${v.pod}.`,
     podOnNoNode: (v) =>
       `There is no node ${v.node}. ${v.pod} names it in nodeName, so no scheduler looks for another.`,
@@ -264,15 +266,18 @@ const ko: WhyTexts = {
       `${p(v.pod, '을/를')} 받을 수 있는 노드가 없어요.${v.tried ? ` 마지막 시도는 ${v.tried}초에 있었어요.` : ''}`,
     podPreempts: (v) =>
       `${p(v.pod, '이/가')} 더 중요해서, 파드 ${v.count}개가 ${v.node}에서 자리를 비워야 해요.`,
+    podUnscored: (v) =>
+      `${p(v.pod, '이/가')} 들어갈 노드는 있지만 점수 플러그인이 실패했어요. 다시 시도해요.`,
     podRejected: (v) => `${v.pod}에 노드를 적지 못했어요. 스케줄러가 다시 시도해요.`,
     podBound: (v) => `${v.pod}의 노드가 정해졌어요. API 서버가 ${p(v.node, '을/를')} 적었어요.`,
     podBinding: (v) => `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. API 서버가 적고 있어요.`,
-    podSought: (v) => `스케줄러가 ${v.pod}의 노드를 찾고 있어요.`,
-    podQueued: (v) => `${p(v.pod, '은/는')} 스케줄러의 차례를 기다려요.`,
+    podSought: (v) => `스케줄러(${v.scheduler})가 ${v.pod}의 노드를 찾고 있어요.`,
+    podQueued: (v) => `${p(v.pod, '은/는')} 스케줄러(${v.scheduler})의 차례를 기다려요.`,
     podGated: (v) => `게이트가 모두 사라질 때까지 ${p(v.pod, '은/는')} 스케줄링하지 않아요.`,
     podOfNobody: (v) =>
       `${p(v.pod, '은/는')} 스케줄러 ${p(v.scheduler, '을/를')} 찾아요. 그런 이름의 스케줄러가 없어서 아무 말 없이 기다려요.`,
-    noScheduler: (v) => `${v.pod}에 노드가 없는데, 노드를 찾아 줄 스케줄러가 돌고 있지 않아요.`,
+    noScheduler: (v) =>
+      `${v.pod}에 노드가 없는데, 노드를 찾아 줄 스케줄러(${v.scheduler})가 돌고 있지 않아요.`,
     podUntended: (v) => `${v.node}의 kubelet이 돌지 않아서 ${p(v.pod, '을/를')} 돌볼 쪽이 없어요.`,
     podOnNoNode: (v) =>
       `${v.node} 노드는 없어요. ${v.pod}의 nodeName에 적혀 있어서 스케줄러도 다른 노드를 찾지 않아요.`,

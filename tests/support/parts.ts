@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Parts, Watched } from '../../src/components/contract';
 import { COMPONENTS } from '../../src/components/list';
+import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
 import { clusterOf, kubernetes, cluster as schema } from '../../src/components/schema';
 import type { ClusterSpec } from '../../src/components/spec';
 import type { Bounds } from '../../src/player/bounds';
@@ -12,6 +13,7 @@ import type { RunInput, Scenario } from '../../src/scenario/types';
 const fetched = await Promise.all(
   COMPONENTS.map(async ({ isIn, part }) => ({ isIn, part: await part() })),
 );
+await fetchCel();
 
 export function partsFor(cluster: ClusterSpec): Parts {
   const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

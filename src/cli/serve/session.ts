@@ -60,7 +60,10 @@ export async function openSession(
   if (!('scenario' in read))
     throw new Error(read.findings.map(({ message }) => message).join('; '));
   const { scenario } = read;
-  const live = new LiveRun({ scenario, seed, actions }, await partsOf(scenario.cluster));
+  const live = new LiveRun(
+    { scenario, seed, actions },
+    await partsOf(scenario.cluster, [scenario, actions]),
+  );
   while (!live.advance(headStart));
   const pace = opening.pace(live);
   const follower = site === null ? null : followRun(live, document);

@@ -11,7 +11,7 @@ import { DEFAULT_SCHEDULER } from './configuration';
 import { placementAt } from './placement';
 import { distinctRefusals, sayRefusal } from './refusalWords';
 import { reviewOf } from './review';
-import { schedulingChart } from './sim/cycleCharts';
+import { schedulingChart } from './sim/cycle';
 import { isResponsible, profileFor } from './sim/plugins';
 import type { Attempt, NodeScore, PluginRefusal, Review, SchedulerState } from './types';
 
@@ -21,6 +21,7 @@ type Sentence =
   | 'podDrawn'
   | 'podOnlyNode'
   | 'podNowhere'
+  | 'podUnscored'
   | 'podPreempts'
   | 'podRejected'
   | 'podBound'
@@ -179,12 +180,17 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
   if (responsible.length === 0)
     return explanation('podOfNobody', { ...values, scheduler: schedulerName });
   const working = responsible.find((one) => one.status === 'running' && isLeading(one));
-  if (working === undefined) return explanation('noScheduler', values);
+  if (working === undefined)
+    return explanation('noScheduler', { ...values, scheduler: schedulerName });
   const { cycle, bindings, queue } = working;
   const binding = bindings.get(key);
   if (binding !== undefined) return explanation('podBinding', { ...values, node: binding.node });
   if (cycle !== null && keyOfPod(cycle.queued.pod) === key)
-    return explanation('podSought', values, String(cycle.chart.value));
+    return explanation(
+      'podSought',
+      { ...values, scheduler: schedulerName },
+      String(cycle.chart.value),
+    );
   const queued = queue.pods.get(key);
   if (queued?.gate != null) return explanation('podGated', values, queued.gate.reasons.join(', '));
   if (queued?.last != null) {
@@ -201,7 +207,7 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return condition?.reason === 'SchedulerError'
     ? explanation('podRejected', values, condition.message)
-    : explanation('podQueued', values);
+    : explanation('podQueued', { ...values, scheduler: schedulerName });
 }
 
 /** What a search has decided, and what spoke for and against each node. */
@@ -222,6 +228,7 @@ function explainAttempt(
         .map((one) => ofRefusal('failsNext', refusal.node, one, null)),
     ]),
   ];
+  if (node === '' && feasible.length > 0) return explanation('podUnscored', values, message);
   if (node === '') return explanation('podNowhere', { ...values, nodes }, message, reasons);
   const place = { ...values, node, nodes };
   if (feasible.length === 1) return explanation('podOnlyNode', place, '', reasons);

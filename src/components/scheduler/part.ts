@@ -3,11 +3,12 @@ import type { Component } from '../../kernel/types';
 import { connect } from '../../kube/client/apiClient';
 import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
-import type { SimPart } from '../contract';
+import type { Refused, SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { type Configuration, schedulerNameOf } from './configuration';
 import { viewScheduler } from './observe';
 import { NO_NODES } from './sim/nodeCache';
+import { compiled, fetchCel } from './sim/plugins/expression';
 import { schedulerProcess } from './sim/scheduler';
 import { NO_PODS } from './sim/schedulingQueue';
 import type { SchedulerState } from './types';
@@ -23,12 +24,29 @@ export const scheduler: SimPart = {
       state: stateOf(name, kube as KubeSpec, seed), // there are names only then
       starts: true,
     })),
+  // Settings and the verb have it under the same name.
+  prepare: async (written) => {
+    if (JSON.stringify(written).includes('"expression":')) await fetchCel();
+  },
+  refused: (_world, timeline, { kube }) => [
+    ...(kube?.scheduler.expressions ?? []).flatMap(({ path, source }) =>
+      mistakesIn(source, ['cluster', 'scheduler', ...path]),
+    ),
+    ...timeline.flatMap(({ expression }, i) => mistakesIn(expression, ['timeline', i])),
+  ],
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('scheduler/')) yield [id, viewScheduler(id, slot.state as SchedulerState)];
   },
 };
+
+function mistakesIn(source: unknown, path: Refused['path']): Refused[] {
+  const made = typeof source === 'string' ? compiled(source) : null;
+  if (made === null || typeof made === 'function') return [];
+  const remedy = 'mend the expression: until then each pod that it should score stays Pending';
+  return [{ path: [...path, 'expression'], message: made.message, remedy }];
+}
 
 function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
   const configuration = kube.scheduler.configurations[name] as Configuration; // each name has one

@@ -9,10 +9,9 @@ import {
   giveUp,
   type Profile,
   preFilter,
-  prioritize,
-  tiedIn,
+  scoreNodes,
 } from './sim/algorithm';
-import { LISTED, NO_NODES, placePod, putNode, snapshotOf } from './sim/nodeCache';
+import { cacheOf, LISTED, snapshotOf } from './sim/nodeCache';
 import { requestsOf } from './sim/podRequests';
 import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
 
@@ -24,14 +23,16 @@ import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
 export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review {
   const found = findFeasibleNodes(profile, pod, snapshot);
   const { feasible, refused } = found;
-  const scores = feasible.length > 1 ? prioritize(profile, pod, feasible, snapshot) : [];
-  const tied = feasible.length > 1 ? tiedIn(scores) : feasible;
+  const { scores, tied, ...failure } =
+    feasible.length > 1
+      ? scoreNodes(profile, pod, feasible, { snapshot, isWatched: true })
+      : { scores: [], tied: feasible };
   const given = feasible.length === 0 ? giveUp(profile, pod, snapshot, found) : null;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter !== undefined || plugin.filter !== undefined)
     .map((one) => {
       const before = preFilter([one], pod, snapshot);
-      const isSkipped = before.asked.length === 0;
+      const isSkipped = before.asked.length === 0 && before.refused === null;
       return { plugin: one.plugin.name, isSkipped, before, ask: filterFor([one], pod, snapshot) };
     });
   const asked = new Set([...feasible, ...found.refusals.map(({ node }) => node)]);
@@ -57,6 +58,7 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
     narrowedBy: found.narrowedBy,
     filters: filters.map(({ plugin, isSkipped }) => ({ plugin, isSkipped })),
     nodes,
+    ...failure,
     tied,
     node: tied.length === 1 ? (tied[0] ?? '') : '',
     preemption: given?.preemption ?? null,
@@ -68,17 +70,19 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
 export function snapshotFrom(objects: readonly KubeObject[]): Snapshot {
   const all = <O extends KubeObject>(kind: string) =>
     objects.filter((one): one is O => one.kind === kind);
-  let cache = all<Node>('Node').reduce(putNode, NO_NODES);
+  const placed = [];
   const nominated = [];
   for (const pod of all<Pod>('Pod')) {
     const { phase, nominatedNodeName } = pod.status ?? {};
     if (phase === 'Succeeded' || phase === 'Failed') continue;
-    if (pod.spec.nodeName) cache = placePod(cache, pod, pod.spec.nodeName);
+    if (pod.spec.nodeName) placed.push(pod);
     else if (nominatedNodeName) nominated.push({ pod, node: nominatedNodeName });
   }
   const informers = Object.entries(LISTED).map(([resource, { kind }]) => [
     resource,
-    { objects: all(kind).reduce((map, one) => map.with(keyOf(one), one), SortedMap.of()) },
+    { objects: SortedMap.of(all(kind).map((one) => [keyOf(one), one])) },
   ]);
-  return snapshotOf(cache, 0, nominated, Object.fromEntries(informers));
+  const cache = cacheOf(all<Node>('Node'), placed);
+  const owners = [...all('StatefulSet'), ...all('ReplicationController')];
+  return { ...snapshotOf(cache, 0, nominated, Object.fromEntries(informers)), owners };
 }

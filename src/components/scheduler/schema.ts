@@ -198,7 +198,20 @@ export function schedulerOf(raw: RawScheduler): SchedulerSpec {
   const copies = [{ ...raw, name: FIRST }, ...raw.others].flatMap((one) =>
     copiesOf(one.name, one.replicas).map((copy) => [copy, configurationOf(one)] as const),
   );
-  return { names: copies.map(([copy]) => copy), configurations: Object.fromEntries(copies) };
+  const expressions = [raw, ...raw.others].flatMap(({ profiles }, n) =>
+    profiles.flatMap(({ pluginConfig = [] }, i) =>
+      pluginConfig.flatMap((one, k) => {
+        if (one.name !== EXPRESSION) return [];
+        const path = ['profiles', i, 'pluginConfig', k, 'args'];
+        return { path: n === 0 ? path : ['others', n - 1, ...path], source: one.args.expression };
+      }),
+    ),
+  );
+  return {
+    expressions,
+    names: copies.map(([copy]) => copy),
+    configurations: Object.fromEntries(copies),
+  };
 }
 
 function configurationOf(raw: RawProcess) {

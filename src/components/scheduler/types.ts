@@ -17,6 +17,11 @@ export interface SchedulerSpec {
   readonly names: readonly string[];
   /** By those names. */
   readonly configurations: Readonly<Record<string, Configuration>>;
+  /** With their places under `scheduler`: only a run has the library that can judge them. */
+  readonly expressions: readonly {
+    readonly path: readonly (string | number)[];
+    readonly source: string;
+  }[];
 }
 
 export interface SchedulerState extends ProcessState {
@@ -163,8 +168,8 @@ export interface SchedulingCycle {
   readonly chart: ChartState<unknown>;
   readonly startedAt: Micros;
   readonly snapshot: Snapshot;
-  /** null = the nodes are being asked. */
-  readonly found: Filtered | null;
+  /** Worked out at once, and told when the time of Filter is over. */
+  readonly found: Filtered;
   /** What has happened meanwhile: it counts when the pod goes back to the queue. */
   readonly events: readonly ClusterEvent[];
 }
@@ -177,12 +182,19 @@ export interface Filtered
 export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
   /** What plugins look up beside nodes and pods, by resource and key. */
   readonly objects: Readonly<
-    Record<'namespaces' | 'services' | 'replicasets', SortedMap<KubeObject>>
+    Record<
+      'poddisruptionbudgets' | 'namespaces' | 'services' | 'replicasets',
+      SortedMap<KubeObject>
+    >
   >;
   /** Names in the order in which they are asked; one of each zone in turn. */
   readonly order: readonly string[];
   /** Position of the first one. */
   readonly start: number;
+  /** A draw from 0 to 1: where preemption begins among the nodes that it may try. Absent = with the first. */
+  readonly chance?: number;
+  /** StatefulSets and ReplicationControllers, which a dump may have and the API server here has not. */
+  readonly owners?: readonly KubeObject[];
   readonly nominated: readonly NominatedPod[];
 }
 
@@ -219,6 +231,8 @@ export interface PluginScore {
   /** Before it is brought into the range. */
   readonly raw: number;
   readonly score: number;
+  /** What the raw score was made of: `{resource: 'cpu', requested: 1500, allocatable: 4000}`. In a `Review` only. */
+  readonly operands?: readonly Values[];
 }
 export interface NodeScore {
   readonly node: string;
@@ -239,7 +253,7 @@ export interface Attempt {
   /** Plugins that named the only nodes worth asking. */
   readonly narrowedBy: readonly string[];
   readonly feasible: readonly string[];
-  /** Best first; empty where one node or none is feasible. */
+  /** The best 25, best first (a `Review` has all); empty where one node or none is feasible. */
   readonly scores: readonly NodeScore[];
   /** All that share the highest total; chance decides among them. */
   readonly tied: readonly string[];
@@ -252,7 +266,23 @@ export interface Attempt {
   /** Verbatim text of `FailedScheduling`; '' = it has found one. */
   readonly message: string;
 }
-export interface Preemption {
+export interface Preemption extends Candidate {
+  /** All nodes where it would help, as far as they were tried; the chosen one is among them. */
+  readonly candidates: readonly (Candidate & { readonly lostBy: TieRule | null })[];
+  /** The rule that has left one of them; null = there was only one. */
+  readonly decidedBy: TieRule | null;
+}
+/** In their order. `first`: they are equal by all others. */
+export type TieRule =
+  | 'violations'
+  | 'highestPriority'
+  | 'prioritySum'
+  | 'victims'
+  | 'startTime'
+  | 'first';
+export interface Candidate {
+  /** How many of the victims a PodDisruptionBudget does not allow to go. */
+  readonly violations: number;
   readonly node: string;
   /** The most important first. */
   readonly victims: readonly Pod[];
@@ -285,6 +315,8 @@ export interface Review
   readonly nodes: readonly NodeReview[];
   /** Of `FailedScheduling`; empty = a node is feasible. */
   readonly wording: Wording;
+  /** A score plugin has failed, and no node is chosen: the text of `FailedScheduling`. */
+  readonly error?: string;
 }
 export interface NodeReview extends Pick<NodeInfo, 'name' | 'allocatable' | 'requested'> {
   readonly labels: Readonly<Record<string, string>>;
@@ -309,7 +341,7 @@ export interface SchedulerView {
   /** The pod that it looks for a node for; null = none. */
   readonly cycle: {
     readonly pod: string;
-    /** `filtering`, `scoring` or `preempting`. */
+    /** `Filter`, `Score` or `PostFilter`: the others take no time. */
     readonly phase: string;
     readonly since: number;
   } | null;

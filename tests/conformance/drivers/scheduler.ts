@@ -24,6 +24,7 @@ import {
 } from '../../../src/components/scheduler/sim/plugins/defaultPreemption';
 import type {
   Attempt,
+  Candidate,
   NodeInfo,
   NodeRefusal,
   Snapshot,
@@ -55,7 +56,7 @@ interface Case {
   readonly defaultSelector?: LabelSelector;
   readonly infeasibleNodes?: readonly string[];
   readonly filters?: readonly string[];
-  readonly pdbs?: readonly unknown[];
+  readonly pdbs?: readonly KubeObject[];
   readonly nodeStatuses?: Readonly<Record<string, NodeRefusal['code']>>;
   readonly nominatedNodeStatus?: NodeRefusal['code'];
   readonly recorded?: { readonly by: string };
@@ -98,10 +99,10 @@ const factories = new Map(
 );
 
 /** Plugins that do not exist yet and would have something to say; none of the others changes what these decide. */
-function lackOf({ kind, plugin, filters = [], pdbs = [] }: Case): string {
+function lackOf({ kind, plugin, filters = [] }: Case): string {
   if (kind === undefined || kind === 'cycle') return '';
   const missing = [plugin, ...filters].find((name) => !factories.has(name));
-  return missing ?? (pdbs.length > 0 ? 'PodDisruptionBudget' : '');
+  return missing ?? '';
 }
 
 const OWNER = {
@@ -129,6 +130,7 @@ function snapshotIn({
   nodes = [],
   pods = [],
   namespaces = [],
+  pdbs = [],
   pod,
   defaultSelector,
 }: Case): Snapshot {
@@ -137,7 +139,11 @@ function snapshotIn({
     metadata: { ...pod.metadata, name: OWNER.name },
     spec: { selector: defaultSelector },
   };
-  const informers = { namespaces: cacheOf(namespaces), replicasets: cacheOf([owner]) };
+  const informers = {
+    namespaces: cacheOf(namespaces),
+    replicasets: cacheOf([owner]),
+    poddisruptionbudgets: cacheOf(pdbs),
+  };
   const running = pods.filter(
     ({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed',
   );
@@ -218,22 +224,26 @@ function failureIn(given: Case) {
   };
 }
 
+function differInCandidates(expected: unknown, candidates: readonly Candidate[] = []) {
+  const sorted = (all: readonly { node: string; victims: readonly string[] }[]) =>
+    all
+      .map((one) => ({ ...one, victims: one.victims.toSorted() }))
+      .sort((a, b) => (a.node < b.node ? -1 : 1));
+  const found = candidates.map(({ node, victims, violations }) => ({
+    node,
+    victims: victims.map(({ metadata }) => metadata.name),
+    numPDBViolations: violations,
+  }));
+  return differ('candidates', sorted(expected as never), sorted(found));
+}
+
 function preempted(given: Case): CaseFailure | null {
   const failure = failureIn(given);
-  const { candidates } = findCandidates(failure);
+  const { candidates } = findCandidates(failure, given.args as never);
   const best = leastHarmful(candidates);
   const { expect } = given;
   if (expect.candidates !== undefined) {
-    const sorted = (all: readonly { node: string; victims: readonly string[] }[]) =>
-      [...all]
-        .map((one) => ({ ...one, victims: [...one.victims].sort() }))
-        .sort((a, b) => (a.node < b.node ? -1 : 1));
-    const found = candidates.map(({ node, victims }) => ({
-      node,
-      victims: victims.map(({ metadata }) => metadata.name),
-      numPDBViolations: 0,
-    }));
-    const failed = differ('candidates', sorted(expect.candidates as never), sorted(found));
+    const failed = differInCandidates(expect.candidates, candidates);
     if (failed !== null) return failed;
   }
   if (
@@ -242,7 +252,7 @@ function preempted(given: Case): CaseFailure | null {
   )
     return { message: 'best node', expected: expect.bestNodeAnyOf, actual: best?.node };
   if (expect.message !== undefined) {
-    const said = defaultPreemption(RELEASE).postFilter?.(failure);
+    const said = defaultPreemption(RELEASE, given.args as never).postFilter?.(failure);
     const failed = differ(
       'message',
       expect.message,
@@ -303,7 +313,12 @@ function cycled(given: Case): CaseFailure | null {
   const isOlder = recorded?.by.includes('1.20') ?? false;
   for (const [field, expected] of Object.entries(expect)) {
     if (field === 'preemption') {
-      const { nominatedAnyOf } = expected as { readonly nominatedAnyOf: readonly string[] };
+      const { nominatedAnyOf, candidates } = expected as {
+        nominatedAnyOf: string[];
+        candidates: unknown;
+      };
+      const failed = differInCandidates(candidates, preemption?.candidates);
+      if (failed !== null) return failed;
       if (!nominatedAnyOf.includes(preemption?.node ?? ''))
         return { message: field, expected: nominatedAnyOf, actual: preemption?.node };
       continue;

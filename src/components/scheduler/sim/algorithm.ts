@@ -12,9 +12,9 @@ import type {
   Wording,
 } from '../types';
 import { fitError, noneOf } from './fitError';
-import { type Failure, unresolvable } from './framework';
-import { priorityOf, withPod } from './nodeCache';
-import type { Enabled, Profile } from './plugins';
+import { BEST, type Failure, type Plugin, type Scorer, unresolvable } from './framework';
+import { finderOf, priorityOf, withPod } from './nodeCache';
+import type { Profile } from './plugins';
 
 /** How a node is found for a pod: pure, step by step, with everything that was looked at (scheduler schedule_one.go). */
 
@@ -48,15 +48,19 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   if (refused !== null) return { ...none, refused };
   // Others have left it for this pod, so it is likely to fit there: nobody else is asked then.
   const nominated = nodes.get(pod.status?.nominatedNodeName ?? '');
-  if (nominated !== undefined && filterBeside(asked, pod, nominated, snapshot) === null)
+  if (nominated?.node != null && filterBeside(asked, pod, nominated, snapshot) === null)
     return { ...none, refused, feasible: [nominated.name] };
   const worth = names === null ? order : order.filter((name) => names.has(name));
-  const enough = feasibleNodesToFind(worth.length, profile.percentageOfNodesToScore);
+  // Where nobody scores, the first node is as good as any.
+  const enough = profile.some(({ weight }) => weight > 0)
+    ? feasibleNodesToFind(worth.length, profile.percentageOfNodesToScore)
+    : 1;
+  const find = finderOf(snapshot);
   const refusals: NodeRefusal[] = [];
   const feasible: string[] = [];
   for (let i = 0; i < worth.length && feasible.length < enough; i += 1) {
     const name = worth[(start + i) % worth.length] as string; // within the list
-    const refusal = filterBeside(asked, pod, nodes.get(name) as NodeInfo, snapshot);
+    const refusal = filterBeside(asked, pod, find(name), snapshot);
     if (refusal === null) feasible.push(name);
     else refusals.push(refusal);
   }
@@ -70,32 +74,33 @@ export function filterFor(profile: Profile, pod: Pod, snapshot: Snapshot): Failu
   return (node) => filterBeside(asked, pod, node, snapshot);
 }
 
+type Asked = Required<Pick<Plugin, 'name' | 'filter'>>;
+
 interface PreFilteredPod {
   readonly refused: PluginRefusal | null;
   /** null = all nodes are worth asking. */
   readonly names: ReadonlySet<string> | null;
   readonly narrowedBy: readonly string[];
   /** Those plugins whose filters have something to say. */
-  readonly asked: Profile;
+  readonly asked: readonly Asked[];
 }
 
 export function preFilter(profile: Profile, pod: Pod, snapshot: Snapshot): PreFilteredPod {
-  const asked: Enabled[] = [];
+  const asked: Asked[] = [];
   const narrowedBy: string[] = [];
   const lists: (readonly string[])[] = [];
   const namesSoFar = () => {
     const [first, ...others] = lists;
     return first?.filter((name) => others.every((one) => one.includes(name))) ?? null;
   };
-  for (const one of profile) {
-    const { plugin } = one;
+  for (const { plugin } of profile) {
     const said = plugin.preFilter?.(pod, snapshot) ?? 'pass';
     if (said === 'skip') continue;
     if (said !== 'pass' && 'filter' in said) {
-      asked.push({ ...one, plugin: { name: plugin.name, filter: (_, node) => said.filter(node) } });
+      asked.push({ name: plugin.name, filter: (_, node) => said.filter(node) });
       continue;
     }
-    asked.push(one);
+    if (plugin.filter !== undefined) asked.push({ name: plugin.name, filter: plugin.filter });
     if (said === 'pass') continue;
     if ('refusal' in said)
       return { refused: { ...said.refusal, plugin: plugin.name }, names: null, narrowedBy, asked };
@@ -119,12 +124,12 @@ function unsatisfied(plugins: readonly string[]): string {
  * fit without them as well: they may never come.
  */
 function filterBeside(
-  profile: Profile,
+  asked: readonly Asked[],
   pod: Pod,
   node: NodeInfo,
   { nominated }: Snapshot,
 ): NodeRefusal | null {
-  if (nominated.length === 0) return filter(profile, pod, node);
+  if (nominated.length === 0) return filter(asked, pod, node);
   const others = nominated.filter(
     (one) =>
       one.node === node.name &&
@@ -133,44 +138,113 @@ function filterBeside(
   );
   if (others.length > 0) {
     const full = others.reduce((info, one) => withPod(info, one.pod), node);
-    const refusal = filter(profile, pod, full);
+    const refusal = filter(asked, pod, full);
     if (refusal !== null) return refusal;
   }
-  return filter(profile, pod, node);
+  return filter(asked, pod, node);
 }
 
 /** The first plugin that refuses a node speaks for all. */
-function filter(profile: Profile, pod: Pod, node: NodeInfo): NodeRefusal | null {
-  for (const { plugin } of profile) {
-    const refusal = plugin.filter?.(pod, node) ?? null;
-    if (refusal !== null) return { ...refusal, node: node.name, plugin: plugin.name };
+function filter(asked: readonly Asked[], pod: Pod, node: NodeInfo): NodeRefusal | null {
+  for (const plugin of asked) {
+    const refusal = plugin.filter(pod, node);
+    if (refusal === null) continue;
+    const { code, reasons, operands } = refusal;
+    return { code, reasons, operands, node: node.name, plugin: plugin.name };
   }
   return null;
 }
 
-/** Scores of all feasible nodes, the best first; equal ones in their order. */
+/** One plugin's numbers, in the order of the feasible nodes. */
+interface Column extends Pick<PluginScore, 'plugin' | 'weight'> {
+  readonly scorer: Scorer;
+  readonly raw: readonly number[];
+  readonly scores: readonly number[];
+}
+
+interface Scored extends Pick<Attempt, 'scores' | 'tied'> {
+  /** A plugin has failed, and there are no scores (framework/runtime, RunScorePlugins). */
+  readonly error?: string;
+}
+
+/** To write down the scores of hundreds of nodes takes longer than to work them out. */
+const REMEMBERED = 25;
+
+/** The best first, equal ones in their order. `isWatched`: all of them, and what each is made of. */
+export function scoreNodes(
+  profile: Profile,
+  pod: Pod,
+  feasible: readonly string[],
+  { snapshot, isWatched = false }: { readonly snapshot: Snapshot; readonly isWatched?: boolean },
+): Scored {
+  const nodes = feasible.map(finderOf(snapshot));
+  const columns = columnsOf(profile, pod, nodes, snapshot);
+  if (typeof columns === 'string') return { scores: [], tied: [], error: columns };
+  const totals = nodes.map(() => 0);
+  for (const { scores, weight } of columns)
+    for (let i = 0; i < totals.length; i += 1)
+      totals[i] = (totals[i] ?? 0) + (scores[i] ?? 0) * weight;
+  const scores = placesOfBest(totals, isWatched ? nodes.length : REMEMBERED).map((i): NodeScore => {
+    const node = nodes[i] as NodeInfo; // within the list
+    const plugins = columns.map(({ plugin, weight, raw, scores, scorer }) => {
+      const one = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
+      return isWatched ? { ...one, operands: scorer.operands?.(pod, node) ?? [] } : one;
+    });
+    return { node: node.name, plugins, total: totals[i] ?? 0 };
+  });
+  const best = scores[0]?.total;
+  return { scores, tied: feasible.filter((_, i) => totals[i] === best) };
+}
+
+function columnsOf(
+  profile: Profile,
+  pod: Pod,
+  nodes: readonly NodeInfo[],
+  snapshot: Snapshot,
+): readonly Column[] | string {
+  const columns: Column[] = [];
+  for (const { plugin, weight } of profile) {
+    const scorer = plugin.preScore?.(pod, nodes, snapshot) ?? plugin;
+    if (scorer === 'skip' || scorer.score === undefined) continue;
+    const { score } = scorer;
+    const raw: number[] = [];
+    for (const node of nodes) {
+      const one = score(pod, node, snapshot);
+      if (typeof one === 'string')
+        return `running Score plugins: plugin "${plugin.name}" failed with: ${one}`;
+      raw.push(one);
+    }
+    const scores = scorer.normalize?.(raw) ?? raw;
+    const invalid = scores.find((one) => one < 0 || one > BEST);
+    if (invalid !== undefined)
+      return `applying score defaultWeights on Score plugins: plugin "${plugin.name}" returns an invalid score ${invalid}, it should in the range of [0, ${BEST}] after normalizing`;
+    columns.push({ plugin: plugin.name, weight, scorer, raw, scores });
+  }
+  return columns;
+}
+
+/** Positions of the highest totals, highest first. */
+function placesOfBest(totals: readonly number[], count: number): readonly number[] {
+  const totalAt = (i = 0) => totals[i] ?? 0;
+  if (count >= totals.length) return [...totals.keys()].sort((a, b) => totalAt(b) - totalAt(a));
+  const best: number[] = [];
+  totals.forEach((total, i) => {
+    let at = best.length;
+    while (at > 0 && totalAt(best[at - 1]) < total) at -= 1;
+    if (at < count) best.splice(at, 0, i);
+    if (best.length > count) best.pop();
+  });
+  return best;
+}
+
+/** All scores, for somebody who watches. */
 export function prioritize(
   profile: Profile,
   pod: Pod,
   feasible: readonly string[],
   snapshot: Snapshot,
 ): readonly NodeScore[] {
-  const scored = feasible.map((node) => ({ node, plugins: [] as PluginScore[], total: 0 }));
-  // Feasible nodes are in the snapshot.
-  const nodes = feasible.map((name) => snapshot.nodes.get(name) as NodeInfo);
-  for (const { plugin, weight } of profile) {
-    const scorer = plugin.preScore?.(pod, nodes, snapshot) ?? plugin;
-    if (scorer === 'skip' || scorer.score === undefined) continue;
-    const { score, normalize = (raw) => raw } = scorer;
-    const raw = nodes.map((node) => score(pod, node, snapshot));
-    const scores = normalize(raw);
-    scored.forEach((one, i) => {
-      const own = scores[i] ?? 0;
-      one.plugins.push({ plugin: plugin.name, weight, raw: raw[i] ?? 0, score: own });
-      one.total += own * weight;
-    });
-  }
-  return scored.sort((a, b) => b.total - a.total);
+  return scoreNodes(profile, pod, feasible, { snapshot, isWatched: true }).scores;
 }
 
 /** Nodes that share the highest total. */

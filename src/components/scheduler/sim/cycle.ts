@@ -1,10 +1,10 @@
-import { drawInteger } from '../../../kernel/draw';
+import { drawFraction, drawInteger } from '../../../kernel/draw';
+import { type Chart, chart, setup, transitionId, waysOf } from '../../../kernel/machine';
 import { keyOf } from '../../../kube/api';
 import { note, wake } from '../../../kube/daemon';
 import type { Attempt, Filtered, QueuedPod, SchedulingCycle } from '../types';
-import { findFeasibleNodes, giveUp, prioritize, tiedIn } from './algorithm';
+import { findFeasibleNodes, giveUp, scoreNodes } from './algorithm';
 import { bind } from './binding';
-import { IDLE, type SchedulingEvent, schedulingChart } from './cycleCharts';
 import { textOf } from './fitError';
 import { snapshotOf } from './nodeCache';
 import { profileFor } from './plugins';
@@ -13,22 +13,57 @@ import { putBack } from './schedulingFailure';
 import { evict } from './victims';
 
 /**
- * The scheduling cycle: one pod at a time, on what was known when its turn came. Each phase takes as long as it stands
+ * The scheduling cycle: one pod at a time, on what was known when its turn came. Three points take as long as it stands
  * here, whatever the number of nodes: an assumption, so that a search can be seen; a real one takes about 1 ms.
  */
-const PHASES = { filtering: 600, scoring: 400, preempting: 400 };
+const DURATIONS: Readonly<Record<string, number>> = { Filter: 600, Score: 400, PostFilter: 400 };
+
+type Step = 'POPPED' | 'DONE' | 'REFUSED' | 'SEVERAL_FIT' | 'ONE_FITS' | 'NONE_FITS' | 'ERROR';
+
+/** Its states are the extension points (schedule_one.go, schedulingCycle). */
+export const schedulingChart: Chart<unknown, { readonly type: Step }> = chart(
+  setup({ types: { context: {}, events: {} as { readonly type: Step } } }).createMachine({
+    id: 'scheduling',
+    context: {},
+    initial: 'idle',
+    states: {
+      idle: { on: { POPPED: 'PreFilter' } },
+      PreFilter: { on: { DONE: 'Filter', REFUSED: 'PostFilter' } },
+      Filter: { on: { SEVERAL_FIT: 'PreScore', ONE_FITS: 'Reserve', NONE_FITS: 'PostFilter' } },
+      PostFilter: { on: { DONE: 'idle' } },
+      PreScore: { on: { DONE: 'Score' } },
+      Score: { on: { DONE: 'NormalizeScore', ERROR: 'idle' } },
+      NormalizeScore: { on: { DONE: 'Reserve' } },
+      Reserve: { on: { DONE: 'Permit' } },
+      Permit: { on: { DONE: 'idle' } },
+    },
+  }),
+);
+const after = waysOf<string, Step>(schedulingChart);
+const [IDLE] = schedulingChart.start({});
 
 export function beginCycle(turn: SchedulerTurn, queued: QueuedPod): void {
-  const { cache, nextStart, queue, connection } = turn.state;
+  const { cache, nextStart, queue, connection, seed } = turn.state;
+  const snapshot = {
+    ...snapshotOf(cache, nextStart, queue.nominated, connection.informers),
+    chance: drawFraction(seed, `${turn.self}/preemption`, queued.entry),
+  };
+  const found = findFeasibleNodes(profileFor(turn.state, queued.pod), queued.pod, snapshot);
+  set(turn, { nextStart: found.next });
   const cycle: SchedulingCycle = {
     queued,
     chart: IDLE,
     startedAt: turn.now,
-    snapshot: snapshotOf(cache, nextStart, queue.nominated, connection.informers),
-    found: null,
+    snapshot,
+    found,
     events: [],
   };
-  move(turn, cycle, 'POPPED', `attempt ${queued.attempts}`);
+  move(
+    turn,
+    cycle,
+    ['POPPED', found.refused === null ? 'DONE' : 'REFUSED'],
+    `attempt ${queued.attempts}`,
+  );
 }
 
 /** The phase that it is in is over. */
@@ -38,32 +73,36 @@ export function proceed(turn: SchedulerTurn): void {
   const { queued, snapshot, found } = cycle;
   const { pod } = queued;
   const profile = profileFor(turn.state, pod);
-  if (found === null) {
-    const filtered = findFeasibleNodes(profile, pod, snapshot);
-    set(turn, { nextStart: filtered.next });
-    const [first, ...others] = filtered.feasible;
-    const fits = `${filtered.feasible.length}/${snapshot.order.length} nodes are feasible`;
-    if (first !== undefined && others.length === 0) {
-      move(turn, cycle, 'ONE_FITS', fits);
-      decide(turn, queued, { ...attemptOf(cycle, filtered), tied: [first], node: first });
-    } else {
-      const event = first === undefined ? 'NONE_FITS' : 'SEVERAL_FIT';
-      move(turn, { ...cycle, found: filtered }, event, fits);
+  const attempt = attemptOf(cycle, found);
+  const { feasible } = found;
+  if (cycle.chart.value === 'Filter') {
+    const fits = `${feasible.length}/${snapshot.order.length} nodes are feasible`;
+    const [first] = feasible;
+    if (first === undefined) move(turn, cycle, ['NONE_FITS'], fits);
+    else if (feasible.length > 1) move(turn, cycle, ['SEVERAL_FIT'], fits);
+    else {
+      move(turn, cycle, ['ONE_FITS'], fits);
+      decide(turn, queued, { ...attempt, tied: feasible, node: first });
     }
     return;
   }
-  const attempt = attemptOf(cycle, found);
-  if (found.feasible.length === 0) {
+  if (cycle.chart.value === 'PostFilter') {
     const { wording, ...given } = giveUp(profile, pod, snapshot, found);
     const message = textOf(wording);
-    move(turn, cycle, 'DECIDED', message);
+    move(turn, cycle, ['DONE'], message);
     refuse(turn, cycle, { ...attempt, ...given, message });
     return;
   }
-  const scores = prioritize(profile, pod, found.feasible, snapshot);
-  const tied = tiedIn(scores);
+  const { scores, tied, error: message } = scoreNodes(profile, pod, feasible, { snapshot });
+  if (message !== undefined) {
+    move(turn, cycle, ['ERROR'], message);
+    note(turn, 'unschedulable', { pod: keyOf(pod), message });
+    const failing = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
+    putBack(turn, queued, { ...failing, attempt: { ...attempt, message } });
+    return;
+  }
   const node = chosen(turn, tied);
-  move(turn, cycle, 'DECIDED', `${node} has the highest total`);
+  move(turn, cycle, ['DONE'], `${node} has the highest total`);
   decide(turn, queued, { ...attempt, scores, tied, node });
 }
 
@@ -117,19 +156,26 @@ function refuse(turn: SchedulerTurn, { queued, events }: SchedulingCycle, attemp
   if (preemption !== null) evict(turn, queued.pod, preemption);
 }
 
-/** Into the next phase, which ends by itself; without one the next pod can come. */
+/** These steps, then on to the next point that takes time; without one the next pod can come. One note tells the way. */
 function move(
   turn: SchedulerTurn,
   cycle: SchedulingCycle,
-  type: SchedulingEvent['type'],
+  steps: readonly Step[],
   because: string,
 ): void {
-  const taken = schedulingChart.taken(cycle.chart, { type });
-  const [chart] = schedulingChart.transition(cycle.chart, { type });
-  note(turn, 'transition', { taken, because, pod: keyOf(cycle.queued.pod) });
-  const phase = chart.value as keyof typeof PHASES | 'idle'; // the chart's states
-  set(turn, { cycle: phase === 'idle' ? null : { ...cycle, chart } });
-  if (phase === 'idle') return;
-  const causes = type === 'POPPED' ? [cycle.queued.because] : [];
-  wake(turn, 'scheduling', PHASES[phase], { type: 'SCHEDULING' }, causes);
+  const through: string[] = [];
+  let value = String(cycle.chart.value);
+  let taken = '';
+  do {
+    const step = steps[through.length] ?? 'DONE';
+    taken = transitionId([value], step, 0);
+    value = after(value, step);
+    through.push(value);
+  } while (value !== 'idle' && DURATIONS[value] === undefined);
+  note(turn, 'transition', { taken, through, because, pod: keyOf(cycle.queued.pod) });
+  const duration = DURATIONS[value];
+  set(turn, { cycle: duration === undefined ? null : { ...cycle, chart: { ...IDLE, value } } });
+  if (duration === undefined) return;
+  const causes = steps[0] === 'POPPED' ? [cycle.queued.because] : [];
+  wake(turn, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
 }

@@ -1,31 +1,6 @@
-import { type Chart, type ChartState, chart, setup } from '../../../kernel/machine';
+import { type Chart, chart, setup } from '../../../kernel/machine';
 
 /** The two halves of a pod's way to its node (scheduler schedule_one.go): one pod at a time, and apart from that. */
-
-export type SchedulingEvent = {
-  readonly type:
-    | 'POPPED'
-    /** How many nodes passed the filters. */
-    | 'SEVERAL_FIT'
-    | 'ONE_FITS'
-    | 'NONE_FITS'
-    /** The node is chosen, or the search given up. */
-    | 'DECIDED';
-};
-
-export const schedulingChart: Chart<unknown, SchedulingEvent> = chart(
-  setup({ types: { context: {}, events: {} as SchedulingEvent } }).createMachine({
-    id: 'scheduling',
-    context: {},
-    initial: 'idle',
-    states: {
-      idle: { on: { POPPED: 'filtering' } },
-      filtering: { on: { SEVERAL_FIT: 'scoring', ONE_FITS: 'idle', NONE_FITS: 'preempting' } },
-      scoring: { on: { DECIDED: 'idle' } },
-      preempting: { on: { DECIDED: 'idle' } },
-    },
-  }),
-);
 
 export type BindingEvent = { readonly type: 'BOUND' | 'REJECTED' };
 
@@ -42,5 +17,3 @@ export const bindingChart: Chart<unknown, BindingEvent> = chart(
     },
   }),
 );
-
-export const [IDLE] = schedulingChart.start({}) as readonly [ChartState<unknown>, unknown];

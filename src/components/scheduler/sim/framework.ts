@@ -33,12 +33,15 @@ export interface Plugin {
   postFilter?(failure: Failure): PostFiltered;
   /** `skip`: it has no opinion on this pod. Who has to count first returns what scores by those counts. */
   preScore?(pod: Pod, feasible: readonly NodeInfo[], snapshot: Snapshot): 'skip' | Scorer | null;
-  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number;
+  /** A text = why it has failed; that ends the attempt. */
+  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number | string;
+  /** What that score is made of; only asked for somebody who watches. */
+  operands?(pod: Pod, node: NodeInfo): readonly Values[];
   /** Brings the scores of all feasible nodes into 0 to 100. */
   normalize?(scores: readonly number[]): readonly number[];
 }
 
-export type Scorer = Pick<Plugin, 'score' | 'normalize'>;
+export type Scorer = Pick<Plugin, 'score' | 'operands' | 'normalize'>;
 
 /** Plugins are made for a release, with the `args` of their configuration. */
 export type PluginFactory<A = undefined> = (release: Release, args?: A) => Plugin;
@@ -89,9 +92,19 @@ export function unschedulable(reason: string, ...operands: Values[]): Refusal {
 /** The highest score that a plugin gives. */
 export const BEST = 100;
 
+export function extentOf(scores: readonly number[]) {
+  let least = Number.POSITIVE_INFINITY;
+  let most = Number.NEGATIVE_INFINITY;
+  for (const score of scores) {
+    if (score < least) least = score;
+    if (score > most) most = score;
+  }
+  return { least, most };
+}
+
 /** Scores as parts of the highest one (plugins/helper/normalize_score.go). */
 export function normalized(scores: readonly number[]): readonly number[] {
-  const most = Math.max(0, ...scores);
+  const most = Math.max(0, extentOf(scores).most);
   return most === 0 ? scores : scores.map((score) => Math.trunc((BEST * score) / most));
 }
 

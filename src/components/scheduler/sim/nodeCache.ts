@@ -18,6 +18,7 @@ export const NO_NODES: NodeCache = {
 export const LISTED: Readonly<
   Record<keyof Snapshot['objects'], { readonly apiVersion: string; readonly kind: string }>
 > = {
+  poddisruptionbudgets: { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget' },
   namespaces: { apiVersion: 'v1', kind: 'Namespace' },
   services: { apiVersion: 'v1', kind: 'Service' },
   replicasets: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
@@ -52,6 +53,33 @@ export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
   };
 }
 
+export function mindsOthers({ spec: { affinity } }: Pod): boolean {
+  return (affinity?.podAffinity ?? affinity?.podAntiAffinity) !== undefined;
+}
+
+/** All at once, as `putNode` and `placePod` would leave it one by one; of two with one name the later counts. */
+export function cacheOf(nodes: readonly Node[], pods: readonly Pod[]): NodeCache {
+  const infos = new Map<string, NodeInfo>();
+  const zones = new Map<string, string[]>();
+  for (const [name, node] of new Map(nodes.map((one) => [one.metadata.name, one]))) {
+    infos.set(name, { ...emptyNode(name), node, allocatable: allocatableOf(node) });
+    const zone = zones.get(zoneOf(node)) ?? [];
+    zone.push(name);
+    zones.set(zoneOf(node), zone);
+  }
+  const placed = new Map(
+    pods.map((pod) => [keyOf(pod), { pod, node: pod.spec.nodeName ?? '', isAssumed: false }]),
+  );
+  for (const { pod, node } of placed.values())
+    infos.set(node, withPod(infos.get(node) ?? emptyNode(node), pod));
+  return {
+    nodes: SortedMap.of(infos),
+    zones: [...zones].map(([name, nodes]) => ({ name, nodes })),
+    placed: SortedMap.of(placed),
+    withAffinity: SortedMap.of([...placed].filter(([, { pod }]) => mindsOthers(pod))),
+  };
+}
+
 /** A node that is new, or has changed. */
 export function putNode(cache: NodeCache, node: Node): NodeCache {
   const { name } = node.metadata;
@@ -60,7 +88,7 @@ export function putNode(cache: NodeCache, node: Node): NodeCache {
   const zone = zoneOf(node);
   const isKnown = info.node !== null && zoneOf(info.node) === zone;
   if (isKnown) return { ...cache, nodes };
-  const others = leaveZone(cache.zones, name);
+  const others = info.node === null ? cache.zones : leaveZone(cache.zones, name);
   const place = others.find((one) => one.name === zone);
   const zones =
     place === undefined
@@ -86,12 +114,11 @@ export function placePod(cache: NodeCache, pod: Pod, node: string, isAssumed = f
   const left = dropPod(cache, key);
   const info = left.nodes.get(node) ?? emptyNode(node);
   const placed = { pod, node, isAssumed };
-  const terms = pod.spec.affinity?.podAffinity ?? pod.spec.affinity?.podAntiAffinity;
   return {
     ...left,
     nodes: left.nodes.with(node, withPod(info, pod)),
     placed: left.placed.with(key, placed),
-    withAffinity: terms === undefined ? left.withAffinity : left.withAffinity.with(key, placed),
+    withAffinity: !mindsOthers(pod) ? left.withAffinity : left.withAffinity.with(key, placed),
   };
 }
 
@@ -122,6 +149,73 @@ export function snapshotOf(
     Object.keys(LISTED).map((name) => [name, informers[name]?.objects ?? SortedMap.of()]),
   ) as Snapshot['objects']; // it has the keys of LISTED
   return { nodes, withAffinity, objects, order, start, nominated };
+}
+
+/** Something that is summed up over all nodes. Whoever reads the sum must not depend on the order in which they came. */
+interface Aggregate<T> {
+  /** Everything beside the nodes and the namespaces that the sum depends on. */
+  readonly key: string;
+  empty(): T;
+  /** Adds a node's share, or takes it back. */
+  count(sum: T, node: NodeInfo, sign: 1 | -1): void;
+}
+interface Kept {
+  readonly sum: unknown;
+  readonly namespaces: object;
+  nodes: Snapshot['nodes'];
+}
+
+const aggregates = new WeakMap<Snapshot['order'], Map<string, Kept>>();
+/** One for each kind of pod that waits; the one that was not read for longest goes. */
+const MOST_AGGREGATES = 64;
+
+/**
+ * The sum for a snapshot, made of the last one and the nodes that differ: between two searches that is one of
+ * thousands. It is no part of any state and changes in place, so it is asked for whenever it is read.
+ */
+export function aggregated<T>(
+  { order, nodes, objects: { namespaces } }: Snapshot,
+  { key, empty, count }: Aggregate<T>,
+): () => T {
+  const all = aggregates.get(order) ?? new Map<string, Kept>();
+  const known = all.get(key);
+  const kept: Kept =
+    known?.namespaces === namespaces ? known : { sum: empty(), namespaces, nodes: NO_NODES.nodes };
+  all.delete(key);
+  aggregates.set(order, all.set(key, kept));
+  if (all.size > MOST_AGGREGATES) all.delete(all.keys().next().value ?? '');
+  const sum = kept.sum as T; // a key is that of one aggregate
+  return () => {
+    if (kept.nodes === nodes) return sum;
+    const { gone, come } = nodes.changesSince(kept.nodes);
+    for (const node of gone) count(sum, node, -1);
+    for (const node of come) count(sum, node, 1);
+    kept.nodes = nodes;
+    return sum;
+  };
+}
+
+/** Sums by names; one is there as long as anybody has a share in it, be that 0. */
+export type Tally = Map<string, { shares: number; sum: number }>;
+
+export function tally(sums: Tally, name: string, amount: number, sign: 1 | -1): void {
+  const entry = sums.get(name) ?? { shares: 0, sum: 0 };
+  entry.shares += sign;
+  entry.sum += sign * amount;
+  if (entry.shares === 0) sums.delete(name);
+  else sums.set(name, entry);
+}
+
+const BY_NAME: Aggregate<Map<string, NodeInfo | undefined>> = {
+  key: 'nodes',
+  empty: () => new Map(),
+  count: (all, node, sign) => all.set(node.name, sign === 1 ? node : undefined),
+};
+
+/** Finds nodes that the snapshot has, several times as fast as its sorted map. */
+export function finderOf(snapshot: Snapshot): (name: string) => NodeInfo {
+  const all = aggregated(snapshot, BY_NAME);
+  return (name) => all().get(name) as NodeInfo;
 }
 
 const orders = new WeakMap<readonly Zone[], readonly string[]>();

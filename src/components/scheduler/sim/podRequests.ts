@@ -8,16 +8,23 @@ export interface PodRequests {
   readonly requests: Amounts;
   /** With something for containers that ask for no cpu or memory: they are not weightless. */
   readonly nonZero: Amounts;
-  /** What it requests beside cpu, memory and ephemeral storage, by name. */
-  readonly scalars: readonly string[];
+  /** What a node must have free: cpu, memory, ephemeral storage, then the others by name. */
+  readonly needs: readonly { readonly resource: string; readonly request: number }[];
 }
 
 /** A container that says nothing counts as this much where nodes are compared (scheduler util/pod_resources.go). */
 const NON_ZERO: Amounts = { cpu: 100, memory: 200 * 1024 * 1024 };
 
 const known = new WeakMap<Pod, PodRequests>();
+/** A search asks for one pod thousands of times. */
+let last: { readonly pod: Pod; readonly found: PodRequests } | undefined;
 
 export function requestsOf(pod: Pod): PodRequests {
+  if (last?.pod !== pod) last = { pod, found: remembered(pod) };
+  return last.found;
+}
+
+function remembered(pod: Pod): PodRequests {
   let found = known.get(pod);
   if (found === undefined) {
     const requests = summed(pod, {});
@@ -28,7 +35,10 @@ export function requestsOf(pod: Pod): PodRequests {
         ? NON_ZERO
         : Object.fromEntries(Object.entries(NON_ZERO).filter(([name]) => !(name in requests)));
     const scalars = Object.keys(requests).filter(isScalar).sort();
-    found = { requests, nonZero: summed(pod, missing), scalars };
+    const needs = ['cpu', 'memory', 'ephemeral-storage', ...scalars]
+      .map((resource) => ({ resource, request: requests[resource] ?? 0 }))
+      .filter(({ request }) => request > 0);
+    found = { requests, nonZero: summed(pod, missing), needs };
     known.set(pod, found);
   }
   return found;
@@ -53,6 +63,12 @@ export function isScalar(resource: string): boolean {
 /** Those that somebody else than Kubernetes gives a meaning: `nvidia.com/gpu`. */
 export function isExtended(resource: string): boolean {
   return resource.includes('/') && !resource.includes('kubernetes.io/');
+}
+
+/** Engines read a field that is spelled out much faster, and these two are read of every node for every pod. */
+export function amountOf(amounts: Amounts, resource: string): number {
+  if (resource === 'cpu') return amounts.cpu ?? 0;
+  return (resource === 'memory' ? amounts.memory : amounts[resource]) ?? 0;
 }
 
 export function plus(a: Amounts, b: Amounts, sign: 1 | -1 = 1): Amounts {

@@ -66,7 +66,11 @@ export function updatePod(
 ): SchedulingQueue {
   const known = queue.pods.get(keyOf(pod));
   if (known === undefined) return addPod(queue, pod, clock);
-  const changed = put(removed(queue, known), { ...known, pod }, clock);
+  // Its own nomination may not be written yet: only a change of the field overrules what is remembered.
+  const { nominatedNodeName: written = '' } = pod.status ?? {};
+  const remembered = queue.nominated.find((one) => keyOf(one.pod) === keyOf(pod))?.node ?? '';
+  const node = written === (known.pod.status?.nominatedNodeName ?? '') ? remembered : written;
+  const changed = put(removed(nominate(queue, pod, node), known), { ...known, pod }, clock);
   if (known.part !== 'unschedulablePods') return changed;
   return events.reduce((next, event) => wakeOne(next, keyOf(pod), event, clock), changed);
 }
@@ -256,9 +260,8 @@ function backoffOf(
  * second is over with the next one.
  */
 function backoffEnd(queued: QueuedPod, clock: QueueClock): Micros {
-  const { now, release, epoch } = clock;
+  const { now, epoch } = clock;
   const end = now + backoffOf(queued, clock);
-  if (!isEnabled(release, 'SchedulerPopFromBackoffQ')) return end;
   return Math.floor((epoch + end) / SECOND) * SECOND - epoch + SECOND;
 }
 

@@ -7,6 +7,7 @@ import type { Pod } from '../../../kube/types';
 import { schedulerNameOf } from '../configuration';
 import type { Preemption } from '../types';
 import { PREEMPTED, tell } from './eventSeries';
+import { priorityOf } from './nodeCache';
 import type { SchedulerTurn } from './schedulerTurn';
 import { patchStatus } from './schedulingFailure';
 
@@ -29,6 +30,17 @@ export function evict(
 ): void {
   const by = schedulerNameOf(spec);
   note(turn, 'preempted', { pod: keyOf({ metadata }), node, victims: victims.map(keyOf) });
+  // Less important pods that others have left this node for will hardly fit there any more.
+  for (const { pod, node: promised } of turn.state.queue.nominated) {
+    if (promised !== node || priorityOf(pod) >= (spec.priority ?? 0)) continue;
+    const { name, namespace } = pod.metadata;
+    patchStatus(
+      turn,
+      { name, namespace },
+      { status: { nominatedNodeName: null } },
+      { type: 'STATUS_WRITTEN' },
+    );
+  }
   for (const victim of victims) {
     const { name, namespace } = victim.metadata;
     const condition = {

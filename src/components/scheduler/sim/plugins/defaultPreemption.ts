@@ -1,19 +1,26 @@
-import type { Pod } from '../../../../kube/types';
-import type { NodeInfo, Preemption } from '../../types';
+import { matches, requirementsOf } from '../../../../kube/labelSelectors';
+import type { Pod, PodDisruptionBudget } from '../../../../kube/types';
+import type { Candidate, NodeInfo, Preemption, TieRule } from '../../types';
 import { type Counted, fitError } from '../fitError';
 import type { Failure, PluginFactory } from '../framework';
 import { priorityOf, withoutPod, withPod } from '../nodeCache';
+
+interface PreemptionArgs {
+  /** So many candidates are enough: the larger of both. */
+  readonly minCandidateNodesPercentage?: number;
+  readonly minCandidateNodesAbsolute?: number;
+}
 
 /**
  * Looks for a node where the pod would fit if less important ones left it (plugins/defaultpreemption and
  * framework/preemption).
  */
-export const defaultPreemption: PluginFactory = () => ({
+export const defaultPreemption: PluginFactory<PreemptionArgs> = (_release, args) => ({
   name: 'DefaultPreemption',
   postFilter: (failure) => {
     const obstacle = whyNotEligible(failure);
     if (obstacle !== null) return { reason: [`preemption: ${obstacle}`], waits: true };
-    const { candidates, reasons } = findCandidates(failure);
+    const { candidates, reasons } = findCandidates(failure, args);
     const preemption = leastHarmful(candidates);
     if (preemption !== null) return { preemption };
     const otherwise = 'Preemption is not helpful for scheduling';
@@ -23,26 +30,34 @@ export const defaultPreemption: PluginFactory = () => ({
 });
 
 interface Candidates {
-  readonly candidates: readonly Preemption[];
+  readonly candidates: readonly Candidate[];
   /** Why it would not help on the other nodes that were tried. */
   readonly reasons: readonly Counted[];
 }
 
 /** Tries it on nodes that refuse the pod for what others take up there; among very many, enough is enough. */
-export function findCandidates(failure: Failure): Candidates {
+export function findCandidates(
+  failure: Failure,
+  { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 }: PreemptionArgs = {},
+): Candidates {
   const { snapshot, refusals } = failure;
   const worth = refusals.filter(({ code }) => code === 'Unschedulable');
-  const enough = Math.max(100, Math.trunc(worth.length / 10));
-  const candidates: Preemption[] = [];
+  const share = Math.trunc((worth.length * minCandidateNodesPercentage) / 100);
+  const enough = Math.max(1, minCandidateNodesAbsolute, share);
+  const offset = Math.trunc((snapshot.chance ?? 0) * worth.length);
+  // The cache holds the kind of its name.
+  const budgets = [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[];
+  const [sparing, violating]: [Candidate[], Candidate[]] = [[], []];
   const reasons: Counted[] = [];
-  for (const { node } of worth) {
+  for (const { node } of [...worth.slice(offset), ...worth.slice(0, offset)]) {
     // It was asked, so it is there.
-    const found = victimsOn(snapshot.nodes.get(node) as NodeInfo, failure);
-    if ('refused' in found) reasons.push({ node, reasons: found.refused });
-    else candidates.push({ node, victims: found.victims });
-    if (candidates.length >= enough) break;
+    const found = victimsOn(snapshot.nodes.get(node) as NodeInfo, failure, budgets);
+    if ('reasons' in found) reasons.push(found);
+    else if (found.violations === 0) sparing.push(found);
+    else if (violating.length < enough) violating.push(found);
+    if (sparing.length > 0 && sparing.length + violating.length >= enough) break;
   }
-  return { candidates, reasons };
+  return { candidates: [...sparing, ...violating], reasons };
 }
 
 /** Why a pod may not make others leave; null = it may. */
@@ -59,7 +74,7 @@ export function whyNotEligible({
   if (isBeforeFilter || refusal?.code === 'UnschedulableAndUnresolvable') return null;
   const pods = snapshot.nodes.get(nominated)?.pods ?? [];
   return pods.some((one) => priorityOf(one) < priorityOf(pod) && isLeavingForOthers(one))
-    ? 'not eligible due to terminating pod on the nominated node.'
+    ? 'not eligible due to a terminating pod on the nominated node.'
     : null;
 }
 
@@ -72,64 +87,76 @@ function isLeavingForOthers({ metadata, status }: Pod): boolean {
   );
 }
 
-/** All less important pods leave; then as many as possible come back, the most important first. */
+/** All less important pods leave; then as many as possible come back: those that a budget protects, and the most important, first. */
 function victimsOn(
-  node: NodeInfo,
+  info: NodeInfo,
   { pod, filter }: Failure,
-): { readonly victims: readonly Pod[] } | { readonly refused: readonly string[] } {
-  const lower = node.pods
+  budgets: readonly PodDisruptionBudget[],
+): Candidate | Counted {
+  const node = info.name;
+  const lower = info.pods
     .filter((one) => priorityOf(one) < priorityOf(pod))
     .sort((a, b) => priorityOf(b) - priorityOf(a) || compared(startOf(a), startOf(b)));
-  if (lower.length === 0) return { refused: ['No preemption victims found for incoming pod'] };
-  let left = lower.reduce(withoutPod, node);
+  if (lower.length === 0)
+    return { node, reasons: ['No preemption victims found for incoming pod'] };
+  let left = lower.reduce(withoutPod, info);
   const refusal = filter(left);
-  if (refusal !== null) return { refused: refusal.reasons };
-  const victims = lower.filter((one) => {
+  if (refusal !== null) return { node, reasons: refusal.reasons };
+  const guarded = new Set(budgets.flatMap((budget) => beyond(budget, lower)));
+  for (const one of lower.toSorted((a, b) => Number(guarded.has(b)) - Number(guarded.has(a)))) {
     const again = withPod(left, one);
-    if (filter(again) !== null) return true;
-    left = again;
-    return false;
-  });
-  return { victims };
+    if (filter(again) === null) left = again;
+  }
+  const victims = lower.filter((one) => !left.pods.includes(one));
+  return { node, victims, violations: victims.filter((one) => guarded.has(one)).length };
+}
+
+/**
+ * Those for which a budget would not suffice if they left in this order. Here an empty selector chooses nobody, and
+ * nothing chooses a pod without labels (filterPodsWithPDBViolation).
+ */
+function beyond({ metadata, spec, status }: PodDisruptionBudget, pods: readonly Pod[]): Pod[] {
+  const selector = requirementsOf(spec.selector ?? {});
+  if (selector.length === 0) return [];
+  return pods
+    .filter(
+      ({ metadata: { name, namespace, labels = {} } }) =>
+        namespace === metadata.namespace &&
+        Object.keys(labels).length > 0 &&
+        matches(selector, labels) &&
+        !Object.hasOwn(status?.disruptedPods ?? {}, name),
+    )
+    .slice(Math.max(0, status?.disruptionsAllowed ?? 0));
 }
 
 /** A pod that has not started counts as the youngest: `~` stands behind every date. */
-function startOf({ status }: Pod): string {
-  return status?.startTime ?? '~';
+function startOf(pod: Pod | undefined): string {
+  return pod?.status?.startTime ?? '~';
 }
 
 function compared(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** By one measure after the other (pickOneNodeForPreemption). */
-const HARM: readonly ((victims: readonly Pod[]) => number)[] = [
-  ([first]) => priorityOf(first),
-  (victims) => victims.reduce((sum, one) => sum + priorityOf(one) + 2 ** 31, 0),
-  (victims) => victims.length,
-];
-
-/** Among equals, the node whose pods have run for the shortest time; null = there is none at all. */
-export function leastHarmful(candidates: readonly Preemption[]): Preemption | null {
-  let left = candidates;
-  for (const harm of HARM) {
-    const least = Math.min(...left.map(({ victims }) => harm(victims)));
-    left = left.filter(({ victims }) => harm(victims) === least);
-  }
-  const latest = left
-    .map(({ victims }) => earliest(victims))
-    .sort()
-    .at(-1);
-  return left.find(({ victims }) => earliest(victims) === latest) ?? null;
+function prioritySum({ victims }: Candidate): number {
+  return victims.reduce((sum, one) => sum + priorityOf(one) + 2 ** 31, 0);
 }
 
-/** When the first of the most important victims has started. */
-function earliest(victims: readonly Pod[]): string {
-  const most = priorityOf(victims[0]);
-  return (
-    victims
-      .filter((one) => priorityOf(one) === most)
-      .map(startOf)
-      .sort()[0] ?? ''
-  );
+/** Below 0 = the first does less harm (pickOneNodeForPreemption). The first victim is the oldest of the most important. */
+const RULES: readonly (readonly [TieRule, (a: Candidate, b: Candidate) => number])[] = [
+  ['violations', (a, b) => a.violations - b.violations],
+  ['highestPriority', (a, b) => priorityOf(a.victims[0]) - priorityOf(b.victims[0])],
+  ['prioritySum', (a, b) => prioritySum(a) - prioritySum(b)],
+  ['victims', (a, b) => a.victims.length - b.victims.length],
+  ['startTime', (a, b) => compared(startOf(b.victims[0]), startOf(a.victims[0]))],
+];
+
+/** null = there is none at all. */
+export function leastHarmful(all: readonly Candidate[]): Preemption | null {
+  const ruleFor = (a: Candidate, b: Candidate) => RULES.find(([, harm]) => harm(a, b) !== 0);
+  const [best, second] = all.toSorted((a, b) => ruleFor(a, b)?.[1](a, b) ?? 0);
+  if (best === undefined) return null;
+  const lostBy = (one = best) => (one === best ? null : (ruleFor(best, one)?.[0] ?? 'first'));
+  const candidates = all.map((one) => ({ ...one, lostBy: lostBy(one) }));
+  return { ...best, candidates, decidedBy: lostBy(second) };
 }

@@ -1,6 +1,7 @@
 import type { Node } from '../../../../kube/types';
-import type { Snapshot } from '../../types';
+import type { NodeInfo } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
+import { aggregated, type Tally, tally } from '../nodeCache';
 
 const MEBIBYTE = 1024 * 1024;
 /** Less than this is fetched in no time; more than that, for each container, makes no difference any more. */
@@ -10,17 +11,28 @@ const MOST = 1000 * MEBIBYTE;
 /** Nodes are better that have the pod's images already, unless few others have them (plugins/imagelocality). */
 export const imageLocality: PluginFactory = () => ({
   name: 'ImageLocality',
-  score: ({ spec: { containers, initContainers = [] } }, { node }, snapshot) => {
-    const all = [...initContainers, ...containers];
-    const sum = all.reduce((bytes, { image = '' }) => {
-      const name = withTag(image);
-      const size = node === null ? undefined : imagesOf(node).get(name);
-      if (size === undefined) return bytes;
-      return bytes + Math.trunc(size * (nodesWith(snapshot, name) / snapshot.order.length));
-    }, 0);
+  preScore: ({ spec: { containers, initContainers = [] } }, _feasible, snapshot) => {
+    const all = [...initContainers, ...containers].map(({ image = '' }) => withTag(image));
+    const counts = aggregated(snapshot, HOLDERS)();
+    const held = all
+      .map((image) => ({ image, nodes: counts.get(image)?.sum ?? 0 }))
+      .filter(({ nodes }) => nodes > 0);
+    const sizeOn = ({ node }: NodeInfo, image: string) => (node && imagesOf(node).get(image)) ?? 0;
     const most = MOST * all.length;
-    const within = Math.min(Math.max(sum, LEAST), most);
-    return Math.trunc((BEST * (within - LEAST)) / (most - LEAST));
+    return {
+      score: (_pod, node) => {
+        let sum = 0;
+        for (const { image, nodes } of held)
+          sum += Math.trunc(sizeOn(node, image) * (nodes / snapshot.order.length));
+        return sum <= LEAST
+          ? 0
+          : Math.trunc((BEST * (Math.min(sum, most) - LEAST)) / (most - LEAST));
+      },
+      operands: (_pod, node) =>
+        held
+          .map((one) => ({ ...one, size: sizeOn(node, one.image) }))
+          .filter(({ size }) => size > 0),
+    };
   },
 });
 
@@ -44,18 +56,11 @@ function imagesOf(node: Node): ReadonlyMap<string, number> {
   return found;
 }
 
-const counts = new WeakMap<Snapshot, Map<string, number>>();
-
-/** Counted once for each search. */
-function nodesWith(snapshot: Snapshot, image: string): number {
-  const known = counts.get(snapshot) ?? new Map<string, number>();
-  counts.set(snapshot, known);
-  let count = known.get(image);
-  if (count === undefined) {
-    count = 0;
-    for (const { node } of snapshot.nodes.values())
-      if (node !== null && imagesOf(node).has(image)) count += 1;
-    known.set(image, count);
-  }
-  return count;
-}
+/** How many nodes have each image. */
+const HOLDERS = {
+  key: 'images',
+  empty: (): Tally => new Map(),
+  count(counts: Tally, { node }: NodeInfo, sign: 1 | -1) {
+    if (node !== null) for (const image of imagesOf(node).keys()) tally(counts, image, 1, sign);
+  },
+};

@@ -16,6 +16,7 @@ import type { Plugin, PluginFactory } from '../framework';
 import { balancedAllocation } from './balancedAllocation';
 import { defaultPreemption } from './defaultPreemption';
 import { dynamicResources } from './dynamicResources';
+import { expression } from './expression';
 import { imageLocality } from './imageLocality';
 import { interPodAffinity } from './interPodAffinity';
 import { nodeAffinity } from './nodeAffinity';
@@ -50,6 +51,7 @@ export const PLUGINS: readonly (readonly [PluginFactory<never>, number])[] = [
   [defaultPreemption, 0],
   [balancedAllocation, 1],
   [imageLocality, 1],
+  [expression, 1],
 ];
 
 /** Plugins in the order in which they are asked, each with only those extension points at which it is enabled. */

@@ -1,8 +1,9 @@
+import { SortedMap } from '../../../../kernel/sortedMap';
 import { selects } from '../../../../kube/labelSelectors';
 import type { Node, Pod, PodAffinityTerm } from '../../../../kube/types';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
-import { BEST, type PluginFactory, unresolvable, unschedulable } from '../framework';
-import { labelOf } from '../nodeCache';
+import { BEST, extentOf, type PluginFactory, unresolvable, unschedulable } from '../framework';
+import { aggregated, finderOf, labelOf, mindsOthers, type Tally, tally } from '../nodeCache';
 
 interface InterPodAffinityArgs {
   /** What it is worth that a running pod requires the newcomer's company. */
@@ -23,35 +24,58 @@ export const interPodAffinity: PluginFactory<InterPodAffinityArgs> = (
   ],
   preFilter: (pod, snapshot) => {
     const hasTerms = sought(pod).length + shunned(pod).length > 0;
-    const company = companyOf(pod, neighboursIn(snapshot, hasTerms), snapshot);
-    if (!hasTerms && company.shunning.size === 0) return 'skip';
-    return { filter: (node) => refusalOf(pod, node, company, snapshot) };
+    if (!hasTerms && snapshot.withAffinity.size === 0) return 'skip';
+    const count = counterOf(pod, snapshot);
+    const all = aggregated(snapshot, { key: keyFor(pod, 'company'), empty: noCompany, count });
+    if (!hasTerms && all().shunning.size === 0) return 'skip';
+    const find = finderOf(snapshot);
+    const isOwnCompany = seeks(pod, pod, snapshot);
+    return {
+      filter: (node) => {
+        // The node may be asked as it would be; then its own pods are looked at anew.
+        const here = find(node.name) === node ? all() : noCompany();
+        if (here !== all()) count(here, node, 1);
+        return refusalOf(pod, node, { all: all(), here, isOwnCompany });
+      },
+    };
   },
   preScore: (pod, _feasible, snapshot) => {
     const own = preferred(pod);
-    if (own.length === 0 && ignorePreferredTermsOfExistingPods) return 'skip';
-    const sums = new Map<string, number>();
-    for (const { pod: other, node } of neighboursIn(snapshot, own.length > 0)) {
+    const isAlone = ignorePreferredTermsOfExistingPods || snapshot.withAffinity.size === 0;
+    if (own.length === 0 && isAlone) return 'skip';
+    const metWith = (other: Pod) => {
       const required = hardPodAffinityWeight === 0 ? [] : sought(other);
       const theirs = [
         ...preferred(other),
         ...required.map((term) => ({ term, weight: hardPodAffinityWeight })),
       ];
-      const met = [
+      return [
         ...own.filter(({ term }) => names(term, { of: pod, other }, snapshot)),
         ...theirs.filter(({ term }) => names(term, { of: other, other: pod }, snapshot)),
       ];
-      for (const { term, weight } of met) {
-        const domain = domainOf(node, term);
-        if (domain !== null) sums.set(domain, (sums.get(domain) ?? 0) + weight);
-      }
-    }
-    if (sums.size === 0) return 'skip';
+    };
+    const sums = aggregated<Tally>(snapshot, {
+      key: keyFor(pod, `liking ${hardPodAffinityWeight}`),
+      empty: () => new Map(),
+      count: (all, node, sign) => {
+        const others = own.length > 0 ? node.pods : node.pods.filter(mindsOthers);
+        for (const { term, weight } of others.flatMap(metWith)) {
+          const domain = domainOf(node, term);
+          if (domain !== null) tally(all, domain, weight, sign);
+        }
+      },
+    });
+    if (sums().size === 0) return 'skip';
+    const weightOf = (domain: string) => sums().get(domain)?.sum ?? 0;
     return {
-      score: (_pod, node) => domainsOf(node).reduce((sum, one) => sum + (sums.get(one) ?? 0), 0),
+      score: (_pod, node) => domainsOf(node).reduce((sum, one) => sum + weightOf(one), 0),
+      operands: (_pod, node) =>
+        domainsOf(node)
+          .filter((domain) => sums().has(domain))
+          .map((domain) => ({ domain, weight: weightOf(domain) })),
       normalize: (scores: readonly number[]) => {
-        const least = Math.min(...scores);
-        const range = Math.max(...scores) - least;
+        const { least, most } = extentOf(scores);
+        const range = most - least;
         return scores.map((score) =>
           range === 0 ? 0 : Math.trunc(BEST * ((score - least) / range)),
         );
@@ -111,59 +135,81 @@ function domainOf(node: Pick<NodeInfo, 'node'>, { topologyKey }: PodAffinityTerm
   return value === undefined ? null : `${topologyKey}=${value}`;
 }
 
+const domains = new WeakMap<Node, readonly string[]>();
+
 function domainsOf({ node }: NodeInfo): readonly string[] {
-  return Object.entries(node?.metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
+  if (node === null) return [];
+  let found = domains.get(node);
+  if (found === undefined) {
+    found = Object.entries(node.metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
+    domains.set(node, found);
+  }
+  return found;
 }
 
-interface Neighbour {
-  readonly pod: Pod;
-  readonly node: NodeInfo;
+/** Replicas have the same company. */
+function keyFor(
+  { metadata: { namespace, labels }, spec: { affinity } }: Pod,
+  what: string,
+): string {
+  return JSON.stringify([
+    what,
+    namespace,
+    labels,
+    affinity?.podAffinity,
+    affinity?.podAntiAffinity,
+  ]);
 }
 
-/** All pods, or only those with terms: the others are nothing to a pod that has none itself. */
-function neighboursIn({ nodes, withAffinity }: Snapshot, isAll: boolean): readonly Neighbour[] {
-  if (isAll) return [...nodes.values()].flatMap(neighboursOn);
-  // Wherever a pod is placed, the cache has an entry.
-  return [...withAffinity.values()].map(({ pod, node }) => ({
-    pod,
-    node: nodes.get(node) as NodeInfo,
-  }));
+/** Pods that the newcomer seeks, that it shuns, and that shun it: by domain and node, the name of the first. */
+type Company = Readonly<Record<'sought' | 'shunned' | 'shunning', Map<string, SortedMap<string>>>>;
+
+function noCompany(): Company {
+  return { sought: new Map(), shunned: new Map(), shunning: new Map() };
 }
 
-function neighboursOn(node: NodeInfo): readonly Neighbour[] {
-  return node.pods.map((pod) => ({ pod, node }));
-}
-
-/** By their domains: pods that the newcomer seeks, that it shuns, and that shun it. */
-type Company = Readonly<Record<'sought' | 'shunned' | 'shunning', Map<string, Neighbour[]>>>;
-
-function companyOf(pod: Pod, neighbours: readonly Neighbour[], snapshot: Snapshot): Company {
-  const company: Company = { sought: new Map(), shunned: new Map(), shunning: new Map() };
-  const add = (role: keyof Company, terms: readonly PodAffinityTerm[], one: Neighbour) => {
-    for (const domain of terms.flatMap((term) => domainOf(one.node, term) ?? [])) {
-      const there = company[role].get(domain) ?? [];
-      there.push(one);
-      company[role].set(domain, there);
+function counterOf(pod: Pod, snapshot: Snapshot) {
+  return (company: Company, node: NodeInfo, sign: 1 | -1) => {
+    const count = (role: keyof Company, terms: readonly PodAffinityTerm[], { metadata }: Pod) => {
+      for (const term of terms) {
+        const domain = domainOf(node, term);
+        if (domain === null) continue;
+        const before = company[role].get(domain) ?? SortedMap.of<string>();
+        const there =
+          sign === 1
+            ? before.with(node.name, before.get(node.name) ?? metadata.name)
+            : before.without(node.name);
+        if (there.size === 0) company[role].delete(domain);
+        else company[role].set(domain, there);
+      }
+    };
+    for (const other of mindsOthers(pod) ? node.pods : node.pods.filter(mindsOthers)) {
+      if (seeks(pod, other, snapshot)) count('sought', sought(pod), other);
+      count('shunned', termsAgainst(pod, other, snapshot), other);
+      count('shunning', termsAgainst(other, pod, snapshot), other);
     }
   };
-  for (const one of neighbours) {
-    if (seeks(pod, one.pod, snapshot)) add('sought', sought(pod), one);
-    add('shunned', termsAgainst(pod, one.pod, snapshot), one);
-    add('shunning', termsAgainst(one.pod, pod, snapshot), one);
-  }
-  return company;
 }
 
-function refusalOf(pod: Pod, node: NodeInfo, all: Company, snapshot: Snapshot): Refusal | null {
-  // The node may be asked as it would be, so its own pods are looked at anew.
-  const here = companyOf(pod, neighboursOn(node), snapshot);
-  const find = (role: keyof Company, domain: string) =>
-    here[role].get(domain)?.[0] ??
-    all[role].get(domain)?.find((one) => one.node.name !== node.name);
+/** `here` speaks for the node itself, `all` for the others. */
+function refusalOf(
+  pod: Pod,
+  node: NodeInfo,
+  { all, here, isOwnCompany }: { all: Company; here: Company; isOwnCompany: boolean },
+): Refusal | null {
+  const find = (role: keyof Company, domain: string) => {
+    const own = here[role].get(domain)?.get(node.name);
+    const there = all[role].get(domain);
+    if (own === undefined && there !== undefined)
+      for (const [name, other] of there) if (name !== node.name) return other;
+    return own;
+  };
   // Of pods that seek each other, one has to be the first.
-  const isFirst = () =>
-    seeks(pod, pod, snapshot) &&
-    ![...here.sought.keys(), ...all.sought.keys()].some((domain) => find('sought', domain));
+  const isFirst = () => {
+    if (!isOwnCompany || here.sought.size > 0) return false;
+    for (const domain of all.sought.keys()) if (find('sought', domain) !== undefined) return false;
+    return true;
+  };
   for (const term of sought(pod)) {
     const domain = domainOf(node, term);
     if (domain !== null && (find('sought', domain) !== undefined || isFirst())) continue;
@@ -173,8 +219,7 @@ function refusalOf(pod: Pod, node: NodeInfo, all: Company, snapshot: Snapshot): 
   for (const [role, reason] of APART)
     for (const domain of domainsOf(node)) {
       const other = find(role, domain);
-      if (other !== undefined)
-        return unschedulable(reason, { domain, pod: other.pod.metadata.name });
+      if (other !== undefined) return unschedulable(reason, { domain, pod: other });
     }
   return null;
 }

@@ -20,6 +20,10 @@ interface NodeAffinityArgs {
 /** Pods that want, or would like, nodes with certain labels (plugins/nodeaffinity). */
 export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedAffinity } = {}) => {
   const fits = (pod: Pod, node: Node) => meetsRequired(addedAffinity, node) && isWanted(pod, node);
+  const liked = ({ spec }: Pod, node: Node | null) =>
+    [...preferredIn(spec.affinity?.nodeAffinity), ...preferredIn(addedAffinity)].filter(
+      ({ preference }) => node !== null && meetsTerm(preference, node),
+    );
   return {
     name: 'NodeAffinity',
     wokenBy: [
@@ -53,10 +57,16 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
       preferredIn(spec.affinity?.nodeAffinity).length + preferredIn(addedAffinity).length === 0
         ? 'skip'
         : null,
-    score: ({ spec }, { node }) =>
-      [...preferredIn(spec.affinity?.nodeAffinity), ...preferredIn(addedAffinity)]
-        .filter(({ preference }) => node !== null && meetsTerm(preference, node))
-        .reduce((sum, { weight }) => sum + weight, 0),
+    score: (pod, { node }) => liked(pod, node).reduce((sum, { weight }) => sum + weight, 0),
+    operands: (pod, { node }) =>
+      liked(pod, node).map(
+        ({ weight, preference: { matchExpressions = [], matchFields = [] } }) => ({
+          weight,
+          term: [...matchExpressions, ...matchFields]
+            .map(({ key, operator, values = [] }) => `${key} ${operator} ${values}`.trim())
+            .join(', '),
+        }),
+      ),
     normalize: normalized,
   };
 };

@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../../../kube/types';
 import type { Values } from '../../../explanation';
 import type { Amounts, NodeInfo } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
-import { allocatableOf, isExtended, isScalar, requestsOf } from '../podRequests';
+import { allocatableOf, amountOf, isExtended, isScalar, requestsOf } from '../podRequests';
 
 interface FitArgs {
   /** Extended resources that somebody else looks after; by name, or by what stands before the slash. */
@@ -21,18 +21,19 @@ interface Point {
   readonly score: number;
 }
 
-const LEAST_ALLOCATED: ScoringStrategy = {
-  type: 'LeastAllocated',
-  resources: [
-    { name: 'cpu', weight: 1 },
-    { name: 'memory', weight: 1 },
-  ],
-};
+const CPU_AND_MEMORY = [
+  { name: 'cpu', weight: 1 },
+  { name: 'memory', weight: 1 },
+];
 
 /** A node must have room for what a pod requests, and the emptier ones are better (plugins/noderesources). */
 export const nodeResourcesFit: PluginFactory<FitArgs> = (
   release,
-  { ignoredResources = [], ignoredResourceGroups = [], scoringStrategy = LEAST_ALLOCATED } = {},
+  {
+    ignoredResources = [],
+    ignoredResourceGroups = [],
+    scoringStrategy = { type: 'LeastAllocated' as const },
+  } = {},
 ) => {
   const isIgnored = (resource: string) =>
     isExtended(resource) &&
@@ -61,7 +62,9 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
       },
     ],
     filter: (pod, node) => {
-      const short = shortages(pod, node).filter(({ resource }) => !isIgnored(resource));
+      const all = shortages(pod, node);
+      if (all.length === 0) return null;
+      const short = all.filter(({ resource }) => !isIgnored(resource));
       if (short.length === 0) return null;
       // Up to 1.33 it was tried in vain whether it helps to evict others.
       const isHopeless = isSince(release, 34) && short.some(isTooMuch);
@@ -73,7 +76,9 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
         operands: short,
       };
     },
-    score: (pod, node) => scored(pod, node, scoringStrategy),
+    preScore: (pod) => scorerOf(pod, scoringStrategy),
+    // For a profile that has switched its PreScore off.
+    score: (pod, node) => scorerOf(pod, scoringStrategy).score(pod, node),
   };
 };
 
@@ -84,23 +89,19 @@ type Shortage = Values & {
   readonly allocatable: number;
 };
 
-const MAIN = ['cpu', 'memory', 'ephemeral-storage'];
-
 /** Everything that there is too little of: pods, cpu, memory, ephemeral storage, then the others by name. */
 function shortages(
   pod: Pod,
   { pods, allocatable, requested }: Pick<NodeInfo, 'pods' | 'allocatable' | 'requested'>,
 ): readonly Shortage[] {
-  const { requests, scalars } = requestsOf(pod);
   const short: Shortage[] = [];
   if (pods.length >= (allocatable.pods ?? 0))
     short.push(shortage('pods', 1, pods.length, allocatable));
-  for (const resources of [MAIN, scalars])
-    for (const resource of resources) {
-      const [request = 0, used = 0] = [requests[resource], requested[resource]];
-      if (request > 0 && request > (allocatable[resource] ?? 0) - used)
-        short.push(shortage(resource, request, used, allocatable));
-    }
+  for (const { resource, request } of requestsOf(pod).needs) {
+    const used = amountOf(requested, resource);
+    if (request > amountOf(allocatable, resource) - used)
+      short.push(shortage(resource, request, used, allocatable));
+  }
   return short;
 }
 
@@ -128,36 +129,51 @@ function hasGrown(pod: Pod, before: Amounts, after: Amounts): boolean {
 }
 
 /** Scores of the strategy's resources, by their weights (resource_allocation.go and its three scorers). */
-function scored(
-  pod: Pod,
-  node: NodeInfo,
-  { type, resources = [], requestedToCapacityRatio }: ScoringStrategy,
-): number {
+function scorerOf(pod: Pod, { type, resources = [], requestedToCapacityRatio }: ScoringStrategy) {
   const shape = requestedToCapacityRatio?.shape ?? [];
-  let sum = 0;
-  let weights = 0;
-  for (const { name, weight } of resources.length > 0
-    ? resources
-    : (LEAST_ALLOCATED.resources ?? [])) {
-    const own = requestsOf(pod).nonZero[name] ?? 0;
-    const allocatable = node.allocatable[name] ?? 0;
-    if (allocatable === 0 || (own === 0 && isScalar(name))) continue;
-    const used = (node.nonZeroRequested[name] ?? 0) + own;
-    const score =
-      type === 'LeastAllocated'
-        ? leastAllocated(used, allocatable)
-        : type === 'MostAllocated'
-          ? Math.trunc((Math.min(used, allocatable) * BEST) / allocatable)
-          : onShape(used > allocatable ? BEST : Math.trunc((used * BEST) / allocatable), shape);
-    // Along a shape, a resource without a score does not count at all.
-    if (type === 'RequestedToCapacityRatio' && score <= 0) continue;
-    sum += score * (weight || 1);
-    weights += weight || 1;
-  }
-  if (weights === 0) return 0;
-  return type === 'RequestedToCapacityRatio'
-    ? Math.round(sum / weights)
-    : Math.trunc(sum / weights);
+  const isShaped = type === 'RequestedToCapacityRatio';
+  const rate = {
+    LeastAllocated: leastAllocated,
+    MostAllocated: mostAllocated,
+    RequestedToCapacityRatio: (used: number, all: number) =>
+      onShape(mostAllocated(used, all), shape),
+  }[type];
+  const wanted = (resources.length > 0 ? resources : CPU_AND_MEMORY)
+    .map(({ name, weight }) => ({
+      resource: name,
+      weight: weight || 1,
+      own: requestsOf(pod).nonZero[name] ?? 0,
+    }))
+    .filter(({ resource, own }) => own > 0 || !isScalar(resource));
+  const scored = (node: NodeInfo, operands?: Values[]) => {
+    let sum = 0;
+    let weights = 0;
+    for (const { resource, weight, own } of wanted) {
+      const allocatable = amountOf(node.allocatable, resource);
+      if (allocatable === 0) continue;
+      const requested = amountOf(node.nonZeroRequested, resource) + own;
+      const score = rate(requested, allocatable);
+      operands?.push({ strategy: type, resource, requested, allocatable, weight, score });
+      // Along a shape, a resource without a score does not count at all.
+      if (isShaped && score <= 0) continue;
+      sum += score * weight;
+      weights += weight;
+    }
+    if (weights === 0) return 0;
+    return isShaped ? Math.round(sum / weights) : Math.trunc(sum / weights);
+  };
+  return {
+    score: (_pod: Pod, node: NodeInfo) => scored(node),
+    operands: (_pod: Pod, node: NodeInfo) => {
+      const operands: Values[] = [];
+      scored(node, operands);
+      return operands;
+    },
+  };
+}
+
+function mostAllocated(used: number, allocatable: number): number {
+  return Math.trunc((Math.min(used, allocatable) * BEST) / allocatable);
 }
 
 function leastAllocated(used: number, allocatable: number): number {

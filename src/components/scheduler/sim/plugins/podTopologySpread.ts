@@ -1,15 +1,24 @@
+import { keyOf } from '../../../../kube/api';
 import { matches, requirementsOf, withLabelKeys } from '../../../../kube/labelSelectors';
 import type {
+  LabelSelector,
+  Labels,
   Node,
   Pod,
-  ReplicaSet,
   Requirement,
   Service,
   TopologySpreadConstraint,
 } from '../../../../kube/types';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
-import { BEST, type PluginFactory, type Scorer, unresolvable, unschedulable } from '../framework';
-import { labelOf } from '../nodeCache';
+import {
+  BEST,
+  extentOf,
+  type PluginFactory,
+  type Scorer,
+  unresolvable,
+  unschedulable,
+} from '../framework';
+import { aggregated, finderOf, labelOf, type Tally, tally } from '../nodeCache';
 import { isWanted } from './nodeAffinity';
 import { untolerated } from './taintToleration';
 
@@ -61,8 +70,10 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
       if (constraints.length === 0) return 'skip';
       // The system's own wishes hold in clusters without zones, too.
       const isLenient = defaultingType === 'System' && ownConstraints(pod).length === 0;
-      const takesPart = (node: NodeInfo) => isLenient || hasKeys(node, constraints);
-      return scorerOf(pod, constraints, feasible, { snapshot, takesPart });
+      return scorerOf(pod, constraints, feasible, {
+        snapshot,
+        needed: isLenient ? [] : constraints,
+      });
     },
   };
 };
@@ -79,8 +90,8 @@ function ownConstraints({ metadata, spec }: Pod): readonly Constraint[] {
   });
 }
 
-/** What its Services and its ReplicaSet choose together (plugins/helper/spread.go, DefaultSelector). */
-function siblingsOf({ metadata }: Pod, { objects }: Snapshot): readonly Requirement[] {
+/** What its Services and its controller choose together (plugins/helper/spread.go, DefaultSelector). */
+function siblingsOf({ metadata }: Pod, { objects, owners = [] }: Snapshot): readonly Requirement[] {
   const { namespace, labels, ownerReferences = [] } = metadata;
   // Each cache holds the kind of its name.
   const services = [...objects.services.values()] as Service[];
@@ -88,10 +99,18 @@ function siblingsOf({ metadata }: Pod, { objects }: Snapshot): readonly Requirem
     .filter((service) => service.metadata.namespace === namespace)
     .map(({ spec }) => requirementsOf({ matchLabels: spec.selector ?? {} }))
     .filter((selector) => matches(selector, labels));
-  const owner = ownerReferences.find((one) => one.controller === true && one.kind === 'ReplicaSet');
-  const set =
-    owner && (objects.replicasets.get(`${namespace}/${owner.name}`) as ReplicaSet | undefined);
-  return [...ofServices.flat(), ...requirementsOf(set?.spec.selector ?? {})];
+  const { kind, name } = ownerReferences.find((one) => one.controller === true) ?? {};
+  const owner =
+    kind === 'ReplicaSet'
+      ? objects.replicasets.get(`${namespace}/${name}`)
+      : owners.find((one) => one.kind === kind && keyOf(one) === `${namespace}/${name}`);
+  // That of a ReplicationController is plain labels.
+  const { selector = {} } =
+    (owner as { spec?: { selector?: LabelSelector & Labels } } | undefined)?.spec ?? {};
+  const own = requirementsOf(
+    kind === 'ReplicationController' ? { matchLabels: selector } : selector,
+  );
+  return [...ofServices.flat(), ...own];
 }
 
 function hasKeys(node: Pick<NodeInfo, 'node'>, constraints: readonly Constraint[]): boolean {
@@ -125,43 +144,63 @@ function countOn({ pods }: NodeInfo, pod: Pod, constraint: Constraint): number {
 
 interface Counted {
   readonly snapshot: Snapshot;
-  takesPart(node: NodeInfo): boolean;
+  /** Only nodes that have the keys of all these take part. */
+  readonly needed: readonly Constraint[];
 }
 
 function countsByDomain(
   pod: Pod,
   constraint: Constraint,
-  { snapshot, takesPart }: Counted,
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const node of snapshot.nodes.values()) {
-    if (!takesPart(node) || !isIncluded(pod, node, constraint)) continue;
-    const domain = labelOf(node, constraint.topologyKey) ?? '';
-    counts.set(domain, (counts.get(domain) ?? 0) + countOn(node, pod, constraint));
-  }
-  return counts;
+  { snapshot, needed }: Counted,
+): () => Tally {
+  const { nodeSelector, affinity, tolerations } = pod.spec;
+  const wishes = [pod.metadata.namespace, nodeSelector, affinity?.nodeAffinity, tolerations];
+  return aggregated<Tally>(snapshot, {
+    key: JSON.stringify(['spread', constraint, needed.map((one) => one.topologyKey), wishes]),
+    empty: () => new Map(),
+    count: (counts, node, sign) => {
+      if (!hasKeys(node, needed) || !isIncluded(pod, node, constraint)) return;
+      tally(
+        counts,
+        labelOf(node, constraint.topologyKey) ?? '',
+        countOn(node, pod, constraint),
+        sign,
+      );
+    },
+  });
+}
+
+/** Only the node that is asked may differ from the snapshot, so the count of the next emptiest domain is enough. */
+function emptiestIn(counts: Tally) {
+  let emptiest = { domain: '', count: Number.POSITIVE_INFINITY, next: Number.POSITIVE_INFINITY };
+  counts.forEach(({ sum }, domain) => {
+    if (sum < emptiest.count) emptiest = { domain, count: sum, next: emptiest.count };
+    else if (sum < emptiest.next) emptiest.next = sum;
+  });
+  return emptiest;
 }
 
 function filterOf(pod: Pod, constraints: readonly Constraint[], snapshot: Snapshot) {
   const takesPart = (node: NodeInfo) => hasKeys(node, constraints);
   const counted = constraints.map((constraint) => {
-    const counts = countsByDomain(pod, constraint, { snapshot, takesPart });
-    // Only the node that is asked may differ from the snapshot, so two of the emptiest domains are enough.
-    return { constraint, counts, emptiest: [...counts].sort(([, a], [, b]) => a - b).slice(0, 2) };
+    const counts = countsByDomain(pod, constraint, { snapshot, needed: constraints });
+    const self = Number(chooses(constraint, pod, pod));
+    return { constraint, counts, emptiest: emptiestIn(counts()), self };
   });
+  const find = finderOf(snapshot);
   return (node: NodeInfo): Refusal | null => {
-    const known = snapshot.nodes.get(node.name) ?? node;
-    for (const { constraint, counts, emptiest } of counted) {
+    const known = find(node.name) ?? node;
+    for (const { constraint, counts, emptiest, self } of counted) {
       const { topologyKey, maxSkew, minDomains = 1 } = constraint;
       const domain = labelOf(node, topologyKey);
       if (domain === undefined)
         return unresolvable(`${UNMATCHED} (missing required label)`, { missing: topologyKey });
       const differs = known !== node && takesPart(node) && isIncluded(pod, node, constraint);
       const more = differs ? countOn(node, pod, constraint) - countOn(known, pod, constraint) : 0;
-      const here = (counts.get(domain) ?? 0) + more;
-      const elsewhere = emptiest.find(([other]) => other !== domain)?.[1] ?? here;
-      const least = counts.size < minDomains ? 0 : Math.min(here, elsewhere);
-      const count = here + Number(chooses(constraint, pod, pod));
+      const here = (counts().get(domain)?.sum ?? 0) + more;
+      const elsewhere = emptiest.domain === domain ? emptiest.next : emptiest.count;
+      const least = counts().size < minDomains ? 0 : Math.min(here, elsewhere);
+      const count = here + self;
       if (count - least > maxSkew)
         return unschedulable(UNMATCHED, { domain, count, least, maxSkew });
     }
@@ -176,30 +215,40 @@ function scorerOf(
   feasible: readonly NodeInfo[],
   counted: Counted,
 ): Scorer {
-  const { takesPart } = counted;
+  const takesPart = (node: NodeInfo) => hasKeys(node, counted.needed);
   const scored = feasible.filter(takesPart);
   const parts = constraints.map((constraint) => {
     const { topologyKey, maxSkew } = constraint;
     const counts = topologyKey === HOSTNAME ? null : countsByDomain(pod, constraint, counted);
-    const domains = scored.map((node) =>
-      counts === null ? node.name : (labelOf(node, topologyKey) ?? ''),
-    );
+    const domains =
+      counts === null
+        ? scored.length
+        : new Set(scored.map((node) => labelOf(node, topologyKey) ?? '')).size;
     // Engines may differ in a logarithm's last bit, which the rounding below takes away.
-    const weight = Math.log(new Set(domains).size + 2);
-    return (node: NodeInfo) => {
-      const domain = labelOf(node, topologyKey);
-      if (domain === undefined) return 0;
-      const count = counts === null ? countOn(node, pod, constraint) : (counts.get(domain) ?? 0);
-      return count * weight + (maxSkew - 1);
+    const weight = Math.log(domains + 2);
+    const countIn = (node: NodeInfo, domain: string) =>
+      counts === null ? countOn(node, pod, constraint) : (counts().get(domain)?.sum ?? 0);
+    return {
+      score: (node: NodeInfo) => {
+        const domain = labelOf(node, topologyKey);
+        return domain === undefined ? 0 : countIn(node, domain) * weight + (maxSkew - 1);
+      },
+      operands: (node: NodeInfo) => {
+        const domain = labelOf(node, topologyKey);
+        return domain === undefined
+          ? []
+          : [{ topologyKey, domain, count: countIn(node, domain), domains, maxSkew }];
+      },
     };
   });
   const isScored = feasible.map(takesPart);
   return {
     score: (_pod, node) =>
-      takesPart(node) ? Math.round(parts.reduce((sum, part) => sum + part(node), 0)) : 0,
+      takesPart(node) ? Math.round(parts.reduce((sum, part) => sum + part.score(node), 0)) : 0,
+    operands: (_pod, node) => (takesPart(node) ? parts.flatMap((part) => part.operands(node)) : []),
     normalize: (scores) => {
       const valid = scores.filter((_, i) => isScored[i]);
-      const [least, most] = [Math.min(...valid), Math.max(0, ...valid)];
+      const { least, most } = extentOf(valid);
       return scores.map((score, i) => {
         if (!isScored[i]) return 0;
         return most === 0 ? BEST : Math.trunc((BEST * (most + least - score)) / most);

@@ -29,8 +29,8 @@ export const taintToleration: PluginFactory = (release) => ({
     const all = taintsOf(node).filter((one) => !isSoft(one) && !tolerates(pod, one));
     return unresolvable(reason, ...all.map((one) => ({ taint: printed(one) })));
   },
-  score: (pod, { node }) =>
-    taintsOf(node).filter((taint) => isSoft(taint) && !tolerates(pod, taint)).length,
+  score: (pod, { node }) => (node?.spec?.taints === undefined ? 0 : disliked(pod, node).length),
+  operands: (pod, { node }) => disliked(pod, node).map((one) => ({ taint: printed(one) })),
   normalize: normalizedReverse,
 });
 
@@ -42,11 +42,15 @@ function taintsOf(node: Node | null): readonly Taint[] {
   return node?.spec?.taints ?? [];
 }
 
+function disliked(pod: Pod, node: Node | null): readonly Taint[] {
+  return taintsOf(node).filter((taint) => isSoft(taint) && !tolerates(pod, taint));
+}
+
 function isSoft({ effect }: Taint): boolean {
   return effect === 'PreferNoSchedule';
 }
 
 /** The first one that keeps the pod away; `tolerationSeconds` play no part. */
 export function untolerated(pod: Pod, node: Node): Taint | undefined {
-  return taintsOf(node).find((taint) => !isSoft(taint) && !tolerates(pod, taint));
+  return node.spec?.taints?.find((taint) => !isSoft(taint) && !tolerates(pod, taint));
 }
