@@ -95,7 +95,7 @@ export const schedulerDriver: Driver = Object.assign(
 );
 
 const factories = new Map(
-  PLUGINS.map(([create]) => [(create as PluginFactory)(RELEASE).name, create as PluginFactory]),
+  PLUGINS.map((create) => [(create as PluginFactory)(RELEASE).name, create as PluginFactory]),
 );
 
 /** Plugins that do not exist yet and would have something to say; none of the others changes what these decide. */

@@ -9,8 +9,7 @@ import { textOf } from './fitError';
 import { snapshotOf } from './nodeCache';
 import { profileFor } from './plugins';
 import { type SchedulerTurn, set } from './schedulerTurn';
-import { putBack } from './schedulingFailure';
-import { evict } from './victims';
+import { evict, putBack } from './schedulingFailure';
 
 /**
  * The scheduling cycle: one pod at a time, on what was known when its turn came. Three points take as long as it stands
@@ -82,7 +81,7 @@ export function proceed(turn: SchedulerTurn): void {
     else if (feasible.length > 1) move(turn, cycle, ['SEVERAL_FIT'], fits);
     else {
       move(turn, cycle, ['ONE_FITS'], fits);
-      decide(turn, queued, { ...attempt, tied: feasible, node: first });
+      decide(turn, cycle, { ...attempt, tied: feasible, node: first });
     }
     return;
   }
@@ -103,7 +102,7 @@ export function proceed(turn: SchedulerTurn): void {
   }
   const node = chosen(turn, tied);
   move(turn, cycle, ['DONE'], `${node} has the highest total`);
-  decide(turn, queued, { ...attempt, scores, tied, node });
+  decide(turn, cycle, { ...attempt, scores, tied, node });
 }
 
 function attemptOf({ startedAt, snapshot }: SchedulingCycle, found: Filtered): Attempt {
@@ -132,10 +131,14 @@ function chosen(turn: SchedulerTurn, tied: readonly string[]): string {
   return tied[max === 0 ? 0 : drawInteger(seed, turn.self, draws, { min: 0, max })] ?? '';
 }
 
-function decide(turn: SchedulerTurn, queued: QueuedPod, attempt: Attempt): void {
+function decide(
+  turn: SchedulerTurn,
+  { queued, snapshot }: SchedulingCycle,
+  attempt: Attempt,
+): void {
   const { node, tied, feasible, nodes } = attempt;
   note(turn, 'scheduled', { pod: keyOf(queued.pod), node, tied, feasible: feasible.length, nodes });
-  bind(turn, { ...queued, last: attempt }, node);
+  bind(turn, { ...queued, last: attempt }, node, snapshot);
 }
 
 function refuse(turn: SchedulerTurn, { queued, events }: SchedulingCycle, attempt: Attempt): void {

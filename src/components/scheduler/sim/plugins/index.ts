@@ -24,10 +24,14 @@ import { nodeName } from './nodeName';
 import { nodePorts } from './nodePorts';
 import { nodeResourcesFit } from './nodeResourcesFit';
 import { nodeUnschedulable } from './nodeUnschedulable';
+import { nodeVolumeLimits } from './nodeVolumeLimits';
 import { podTopologySpread } from './podTopologySpread';
 import { prioritySort } from './prioritySort';
 import { schedulingGates } from './schedulingGates';
 import { taintToleration } from './taintToleration';
+import { volumeBinding } from './volumeBinding';
+import { volumeRestrictions } from './volumeRestrictions';
+import { volumeZone } from './volumeZone';
 
 /** A plugin of a profile, and how much its scores count. */
 export interface Enabled {
@@ -35,23 +39,27 @@ export interface Enabled {
   readonly weight: number;
 }
 
-/** Every plugin, in the order in which all of them are asked, with its default weight (apis/config/v1/default_plugins.go). */
-export const PLUGINS: readonly (readonly [PluginFactory<never>, number])[] = [
-  [schedulingGates, 0],
-  [prioritySort, 0],
-  [nodeUnschedulable, 0],
-  [nodeName, 0],
-  [taintToleration, 3],
-  [nodeAffinity, 2],
-  [nodePorts, 0],
-  [nodeResourcesFit, 1],
-  [podTopologySpread, 2],
-  [interPodAffinity, 2],
-  [dynamicResources, 0],
-  [defaultPreemption, 0],
-  [balancedAllocation, 1],
-  [imageLocality, 1],
-  [expression, 1],
+/** Their order, weights and extension points stand in `configuration.ts`. DefaultBinder is `binding.ts` itself. */
+export const PLUGINS: readonly PluginFactory<never>[] = [
+  schedulingGates,
+  prioritySort,
+  nodeUnschedulable,
+  nodeName,
+  taintToleration,
+  nodeAffinity,
+  nodePorts,
+  nodeResourcesFit,
+  volumeRestrictions,
+  nodeVolumeLimits,
+  volumeBinding,
+  volumeZone,
+  podTopologySpread,
+  interPodAffinity,
+  dynamicResources,
+  defaultPreemption,
+  balancedAllocation,
+  imageLocality,
+  expression,
 ];
 
 /** Plugins in the order in which they are asked, each with only those extension points at which it is enabled. */
@@ -96,7 +104,7 @@ export function profileFor(scheduler: Configured, pod: Pod): Profile {
 
 function pluginsOf(release: Release, written: WrittenProfile): Enabled[] {
   const hasClaims = isEnabled(release, 'DynamicResourceAllocation');
-  const factories = new Map(PLUGINS.map(([create]) => [create(release).name, create]));
+  const factories = new Map(PLUGINS.map((create) => [create(release).name, create]));
   const at = new Map(POINTS.map((point) => [point, pluginsAt(written, point)]));
   let names = [...new Set([multiPointOf(written), ...at.values()].flat().map(({ name }) => name))];
   // The order decides where the first answer counts. No plugin here answers at both points, so one list does.
