@@ -49,4 +49,10 @@ export const CARDS: Readonly<
   deployment: object,
   replicaset: object,
   node: object,
+  persistentvolumeclaim: object,
+  persistentvolume: object,
+  storageclass: object,
+  csinode: object,
+  poddisruptionbudget: object,
+  priorityclass: object,
 };

@@ -78,6 +78,7 @@ export interface CSINode extends KubeObject {
       | readonly {
           readonly name: string;
           readonly nodeID: string;
+          readonly topologyKeys?: readonly string[] | null;
           readonly allocatable?: { readonly count?: number };
         }[]
       | null;
@@ -172,7 +173,7 @@ export interface ClaimUse {
   /** Of an ephemeral volume: what its claim is made of. */
   readonly template?: { readonly metadata?: object; readonly spec?: PersistentVolumeClaim['spec'] };
 }
-interface PodVolume {
+export interface PodVolume {
   readonly name?: string;
   readonly persistentVolumeClaim?: { readonly claimName: string };
   readonly ephemeral?: { readonly volumeClaimTemplate?: ClaimUse['template'] };

@@ -110,6 +110,7 @@ const en: WhyTexts = {
     podRejected: (v) => `${v.pod} could not be written on its node. The scheduler tries it again.`,
     podBound: (v) => `${v.pod} has its node: the API server has written ${v.node} on it.`,
     podBinding: (v) => `${v.pod} goes to ${v.node}. The API server is writing it down.`,
+    podPreBinding: (v) => `${v.pod} goes to ${v.node} as soon as its claims have their volumes.`,
     podSought: (v) => `The scheduler is looking for a node for ${v.pod}.`,
     podQueued: (v) => `${v.pod} waits until the scheduler has time for it.`,
     podGated: (v) => `${v.pod} is not tried before its gates are gone.`,
@@ -267,6 +268,8 @@ const ko: WhyTexts = {
     podRejected: (v) => `${v.pod}에 노드를 적지 못했어요. 스케줄러가 다시 시도해요.`,
     podBound: (v) => `${v.pod}의 노드가 정해졌어요. API 서버가 ${p(v.node, '을/를')} 적었어요.`,
     podBinding: (v) => `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. API 서버가 적고 있어요.`,
+    podPreBinding: (v) =>
+      `${p(v.pod, '은/는')} 클레임이 볼륨을 얻는 대로 ${p(v.node, '으로/로')} 가요.`,
     podSought: (v) => `스케줄러가 ${v.pod}의 노드를 찾고 있어요.`,
     podQueued: (v) => `${p(v.pod, '은/는')} 스케줄러의 차례를 기다려요.`,
     podGated: (v) => `게이트가 모두 사라질 때까지 ${p(v.pod, '은/는')} 스케줄링하지 않아요.`,

@@ -11,8 +11,8 @@ export function isProtobuf(type: string): boolean {
   return type.startsWith('application/vnd.kubernetes.protobuf');
 }
 
-/** What a field holds: a value, a map of texts, or another message; `pointer` = a zero in it is meant. */
-type Type = 'string' | 'number' | 'boolean' | 'pointer' | 'map' | 'bytes' | 'intOrString';
+/** What a field holds: a value, a map of texts, or another message; `pointer`, `share` = a zero in it is meant. */
+type Type = 'string' | 'number' | 'boolean' | 'pointer' | 'map' | 'bytes' | 'intOrString' | 'share';
 interface Field {
   readonly name: string;
   readonly type: Type | Message;
@@ -31,7 +31,14 @@ const METADATA: Message = {
   12: one('annotations', 'map'),
   14: many('finalizers', 'string'),
 };
-const SELECTOR: Message = { 1: one('matchLabels', 'map') };
+const SELECTOR: Message = {
+  1: one('matchLabels', 'map'),
+  2: many('matchExpressions', {
+    1: one('key', 'string'),
+    2: one('operator', 'string'),
+    3: many('values', 'string'),
+  }),
+};
 const CONTAINER: Message = {
   1: one('name', 'string'),
   2: one('image', 'string'),
@@ -74,6 +81,21 @@ const OBJECTS: Readonly<Record<string, Message>> = {
       4: one('type', 'string'),
       10: one('externalName', 'string'),
     }),
+  },
+  PodDisruptionBudget: {
+    1: one('metadata', METADATA),
+    2: one('spec', {
+      1: one('minAvailable', 'share'),
+      2: one('selector', SELECTOR),
+      3: one('maxUnavailable', 'share'),
+    }),
+  },
+  PriorityClass: {
+    1: one('metadata', METADATA),
+    2: one('value', 'number'),
+    3: one('globalDefault', 'boolean'),
+    4: one('description', 'string'),
+    5: one('preemptionPolicy', 'string'),
   },
   Deployment: {
     1: one('metadata', METADATA),
@@ -128,7 +150,7 @@ function readMessage(bytes: Uint8Array, message: Message, path: string): Record<
     if (isList === true) read[name] = [...((read[name] as unknown[] | undefined) ?? []), value];
     else if (type === 'map' || type === 'bytes')
       read[name] = { ...(read[name] ?? {}), ...(value as object) };
-    else if (type === 'pointer' || !isZero(value)) read[name] = value;
+    else if (type === 'pointer' || type === 'share' || !isZero(value)) read[name] = value;
   }
   return read;
 }
@@ -171,6 +193,7 @@ function readValue(reader: BinaryReader, type: Field['type'], path: string): unk
     case 'number':
     case 'pointer':
       return Number(reader.int64());
+    case 'share':
     case 'intOrString': {
       const {
         type: kind,

@@ -34,9 +34,9 @@ function warning(answer: ApiResponse, ...texts: readonly string[]): ApiResponse 
 const REAL = [
   /^\/pods\/(log|exec|attach|portforward|ephemeralcontainers|resize)$/,
   /^\/(pods|nodes|services)\/proxy/,
-  /^\/(componentstatuses|endpoints|limitranges|persistentvolume(claim)?s|podtemplates|replicationcontrollers|resourcequotas|secrets|serviceaccounts)\//,
+  /^\/(componentstatuses|endpoints|limitranges|podtemplates|replicationcontrollers|resourcequotas|secrets|serviceaccounts)\//,
   /^apps\/(controllerrevisions|daemonsets|statefulsets)\//,
-  /^(autoscaling|batch|policy|[\w.]+\.k8s\.io)\//,
+  /^(autoscaling|batch|[\w.]+\.k8s\.io)\//,
 ];
 export const MODELLED = KINDS.map(({ kind }) => kind).join(', ');
 

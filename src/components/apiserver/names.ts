@@ -1,5 +1,5 @@
 import type { Found, Names } from '../contract';
-import type { NodeView, ObjectView, PodView, WorkloadView } from './objects';
+import type { ListedView, NodeView, ObjectView, PodView, WorkloadView } from './objects';
 import type { ApiServerView } from './types';
 
 const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.apiserver.names ?? [];
@@ -25,6 +25,7 @@ export const apiserverNames: Names = {
   found: {
     apiserver: ({ id, name }: ApiServerView) => ({ id, title: { en: name, ko: name }, words: id }),
     workload: ({ type, ...view }: WorkloadView) => object(view, type),
+    listed: (view: ListedView) => object(view, view.type),
     pod: (view: PodView) => object(view, 'Pod'),
     node: (view: NodeView) => object(view, 'Node'),
   },

@@ -1,4 +1,19 @@
-import type { Deployment, KubeObject, Node, Pod, ReplicaSet } from '../../kube/types';
+import { keyOf } from '../../kube/api';
+import type {
+  CSINode,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+} from '../../kube/storage';
+import type {
+  Deployment,
+  KubeObject,
+  Node,
+  Pod,
+  PodDisruptionBudget,
+  PriorityClass,
+  ReplicaSet,
+} from '../../kube/types';
 import type { ClusterWorld } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { keysAt, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
@@ -70,7 +85,30 @@ export interface NodeView {
   readonly allocatable: Readonly<Record<string, string>>;
 }
 
-export type ObjectView = PodView | WorkloadView | NodeView;
+type Listed =
+  | PersistentVolumeClaim
+  | PersistentVolume
+  | StorageClass
+  | CSINode
+  | PodDisruptionBudget
+  | PriorityClass;
+
+/** What is listed and has a card, but no mark on the map. */
+export interface ListedView {
+  readonly kind: 'listed';
+  /** `persistentvolumeclaim/default/data`. */
+  readonly id: string;
+  readonly type: Listed['kind'];
+  readonly name: string;
+  /** '' = it lies in none. */
+  readonly namespace: string;
+  /** What one wants to know of it first: a phase, a priority, how many disruptions it allows. */
+  readonly gist: string;
+  /** Somebody may be waiting because of it. */
+  readonly isInTheWay: boolean;
+}
+
+export type ObjectView = PodView | WorkloadView | NodeView | ListedView;
 
 const views = new WeakMap<KubeObject, ObjectView>();
 
@@ -97,6 +135,50 @@ function viewOf(object: KubeObject): ObjectView | null {
       return viewWorkload(object as Deployment | ReplicaSet);
     case 'Node':
       return viewNode(object as Node);
+    default:
+      return viewListed(object as Listed); // or of a kind without a gist
+  }
+}
+
+function viewListed(object: Listed): ListedView | null {
+  const found = gistOf(object);
+  if (found === null) return null;
+  const {
+    kind: type,
+    metadata: { name, namespace = '' },
+  } = object;
+  const [gist, isInTheWay = false] = found;
+  return {
+    kind: 'listed',
+    id: `${type.toLowerCase()}/${keyOf(object)}`,
+    type,
+    name,
+    namespace,
+    gist,
+    isInTheWay,
+  };
+}
+
+function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null {
+  switch (object.kind) {
+    case 'PersistentVolume':
+    case 'PersistentVolumeClaim': {
+      const phase = object.metadata.deletionTimestamp
+        ? 'Terminating'
+        : (object.status?.phase ?? '');
+      return [phase, phase !== 'Bound' && phase !== 'Available'];
+    }
+    case 'StorageClass':
+      return [object.volumeBindingMode ?? ''];
+    case 'CSINode':
+      return [(object.spec.drivers ?? []).map(({ name }) => name).join(', ')];
+    case 'PodDisruptionBudget': {
+      const { disruptionsAllowed = 0 } = object.status ?? {};
+      return [String(disruptionsAllowed), disruptionsAllowed === 0];
+    }
+    case 'PriorityClass':
+      // Those that every cluster has tell nothing about this one.
+      return object.metadata.name.startsWith('system-') ? null : [String(object.value)];
     default:
       return null;
   }

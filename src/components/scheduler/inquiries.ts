@@ -25,6 +25,7 @@ type Sentence =
   | 'podRejected'
   | 'podBound'
   | 'podBinding'
+  | 'podPreBinding'
   | 'podSought'
   | 'podQueued'
   | 'podGated'
@@ -182,7 +183,11 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
   if (working === undefined) return explanation('noScheduler', values);
   const { cycle, bindings, queue } = working;
   const binding = bindings.get(key);
-  if (binding !== undefined) return explanation('podBinding', { ...values, node: binding.node });
+  if (binding !== undefined)
+    return explanation(binding.phase === 'PreBind' ? 'podPreBinding' : 'podBinding', {
+      ...values,
+      node: binding.node,
+    });
   if (cycle !== null && keyOfPod(cycle.queued.pod) === key)
     return explanation('podSought', values, String(cycle.chart.value));
   const queued = queue.pods.get(key);

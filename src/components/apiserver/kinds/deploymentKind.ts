@@ -115,6 +115,7 @@ export function shareCauses(field: string, share: number | string): Causes {
 }
 
 export function notMoreThanAll(field: string, share: number | string): Causes {
-  const isTooMuch = typeof share === 'string' && Number.parseInt(share, 10) > 100;
+  const isTooMuch =
+    typeof share === 'string' && share.endsWith('%') && Number.parseInt(share, 10) > 100;
   return isTooMuch ? [invalidValue(field, share, 'must not be greater than 100%')] : FINE;
 }

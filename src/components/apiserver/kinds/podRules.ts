@@ -1,4 +1,5 @@
 import { milliValueOf, nanosOf } from '../../../kube/quantity';
+import type { PodVolume } from '../../../kube/storage';
 import type {
   ConfigMapReference,
   Container,
@@ -30,6 +31,7 @@ import {
   subdomain,
 } from './metadataRules';
 import { affinityCauses, spreadCauses } from './placementRules';
+import { claimCauses } from './storageKinds';
 
 /** What is wrong with a pod's specification, in the order of pkg/apis/core/validation/validation.go, ValidatePodSpec. */
 export function specCauses(spec: PodSpec, field: string): Causes {
@@ -120,7 +122,7 @@ export function portCauses(port: number | string | undefined, field: string): Ca
     : FINE;
 }
 
-interface Volume {
+interface Volume extends PodVolume {
   readonly name: string;
   readonly configMap?: ConfigMapReference;
 }
@@ -138,10 +140,23 @@ function volumeCauses(volumes: readonly Volume[], field: string): Causes {
     return [
       ...(sources > 1 ? [forbiddenField(at, 'may not specify more than 1 volume type')] : FINE),
       ...namelessCauses(volume.configMap, `${at}.configMap`),
+      ...claimedCauses(volume, at),
       ...judged(`${at}.name`, name, dnsLabel),
       ...twice(volumes, i, ({ name }) => name, `${at}.name`),
     ];
   });
+}
+
+function claimedCauses({ persistentVolumeClaim, ephemeral }: Volume, field: string): Causes {
+  if (persistentVolumeClaim?.claimName === '')
+    return [required(`${field}.persistentVolumeClaim.claimName`)];
+  if (ephemeral === undefined) return FINE;
+  const [at, spec] = [
+    `${field}.ephemeral.volumeClaimTemplate`,
+    ephemeral.volumeClaimTemplate?.spec,
+  ];
+  if (spec === undefined) return [required(at)];
+  return claimCauses({ spec }).map((cause) => ({ ...cause, field: `${at}.${cause.field}` }));
 }
 
 function namelessCauses(reference: ConfigMapReference | undefined, field: string): Causes {

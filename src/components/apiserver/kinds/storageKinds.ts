@@ -8,7 +8,7 @@ import {
   type StorageClass,
   type PersistentVolume as Volume,
 } from '../../../kube/storage';
-import type { StatusCause } from '../../../kube/types';
+import type { Requirement, StatusCause } from '../../../kube/types';
 import {
   atLeastZero,
   type Causes,
@@ -156,6 +156,13 @@ export const csiNodeKind = kind({
   subresources: [],
   returnsDeleted: true,
   isUnconditional: false,
+  // Go writes both lists even when there are none.
+  defaulted: (object) => {
+    const drivers = (object as CSINode).spec?.drivers?.map((one) =>
+      filled(one, { topologyKeys: null }),
+    );
+    return withField(object, 'spec', { drivers: drivers ?? null });
+  },
   refused: (object, before) => driverCauses(object as CSINode, before as CSINode | null),
   columns: [
     NAME,
@@ -230,7 +237,13 @@ function volumeCauses(volume: Volume): Causes {
       capacity.storage === undefined || sizes.length > 1,
       unsupported('spec.capacity', spec.capacity, ['storage']),
     ),
-    ...sizes.flatMap(([name, size]) => sizeCauses(`spec.capacity[${name}]`, size)),
+    ...sizes.flatMap(([name, size]) => [
+      ...when(
+        size.startsWith('-'),
+        invalidValue(`spec.capacity[${name}]`, unitsOf(size), 'must be a valid resource quantity'),
+      ),
+      ...sizeCauses(`spec.capacity[${name}]`, size),
+    ]),
     ...oneOf('spec.persistentVolumeReclaimPolicy', spec.persistentVolumeReclaimPolicy, [
       'Delete',
       'Recycle',
@@ -246,6 +259,7 @@ function volumeCauses(volume: Volume): Causes {
       : (NEEDED[first.name] ?? []).flatMap((field) =>
           when(!first.source[field], required(`spec.${first.name}.${field}`)),
         )),
+    ...pathCauses(first?.name, String(first?.source.path ?? '')),
     ...when(
       first?.name === 'local' && nodeAffinity === undefined,
       required('spec.nodeAffinity', 'Local volume requires node affinity'),
@@ -257,20 +271,57 @@ function volumeCauses(volume: Volume): Causes {
   ];
 }
 
+function pathCauses(source: string | undefined, path: string): Causes {
+  const wrong = (why: string) => invalidValue(`spec.${source}.path`, path, why);
+  if (source === 'nfs') return when(!path.startsWith('/'), wrong('must be an absolute path'));
+  const isOnNode = source === 'hostPath' || source === 'local';
+  return when(isOnNode && path.split('/').includes('..'), wrong("must not contain '..'"));
+}
+
+/** As the server shows a struct of its own: all fields, with capitals. */
+function shownAffinity({ spec }: Volume) {
+  const shown = (all: readonly Requirement[] | undefined) =>
+    all?.map(({ key, operator, values = null }) => ({
+      Key: key,
+      Operator: operator,
+      Values: values,
+    })) ?? null;
+  const terms = spec.nodeAffinity?.required?.nodeSelectorTerms.map((term) => ({
+    MatchExpressions: shown(term.matchExpressions),
+    MatchFields: shown(term.matchFields),
+  }));
+  return terms === undefined ? null : { Required: { NodeSelectorTerms: terms } };
+}
+
+function withStableLabels(volume: Volume): string {
+  return JSON.stringify(shownAffinity(volume))
+    .replaceAll('failure-domain.beta.', 'topology.')
+    .replaceAll('beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type')
+    .replaceAll('beta.kubernetes.io/', 'kubernetes.io/');
+}
+
 function volumeChanges(volume: Volume, before: Volume): Causes {
   const source = 'spec.persistentvolumesource';
-  const { volumeMode, nodeAffinity } = volume.spec;
+  const { volumeMode } = volume.spec;
   return [
     ...when(
       !isSameJson(sourcesOf(volume), sourcesOf(before)),
       forbiddenField(source, `${source} is immutable after creation`),
     ),
     ...unchanged('volumeMode', volumeMode, before.spec.volumeMode),
-    ...unchanged('nodeAffinity', nodeAffinity, before.spec.nodeAffinity ?? nodeAffinity),
+    ...when(
+      before.spec.nodeAffinity !== undefined &&
+        withStableLabels(volume) !== withStableLabels(before),
+      invalidValue(
+        'nodeAffinity',
+        shownAffinity(volume),
+        'field is immutable, except for updating from beta label to GA',
+      ),
+    ),
   ];
 }
 
-function claimCauses({ spec }: Claim): Causes {
+export function claimCauses({ spec }: Pick<Claim, 'spec'>): Causes {
   const { accessModes = [] } = spec;
   const [field, size] = ['spec.resources[storage]', spec.resources?.requests?.storage];
   return [
@@ -360,7 +411,17 @@ function driverCauses({ spec }: CSINode, before: CSINode | null): Causes {
       ...when(nodeID === '', required(`${at}.nodeID`)),
       ...atLeastZero(`${at}.allocatable.count`, allocatable?.count),
       ...when(all.findIndex((one) => one.name === name) < i, duplicate(`${at}.name`, name)),
-      ...unchanged('CSINodeDriver', driver, old ?? driver),
+      ...unchanged('spec.drivers', shownDriver(driver), shownDriver(old ?? driver)),
     ];
   });
+}
+
+function shownDriver({
+  name,
+  nodeID,
+  topologyKeys = null,
+  allocatable,
+}: NonNullable<CSINode['spec']['drivers']>[number]) {
+  const count = allocatable ? { Count: allocatable.count ?? null } : null;
+  return { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: count };
 }

@@ -1,3 +1,4 @@
+import { claimsOf } from '../../../kube/storage';
 import type { ContainerStatus, KubeObject, Pod } from '../../../kube/types';
 import { select } from '../../../store/store';
 import { useIsStill, useObject } from '../../../ui/asking';
@@ -13,7 +14,14 @@ import type { PodView, WorkloadView } from '../objects';
 import { type ObjectTexts, texts } from './objectTexts';
 
 /** What stands in a column and says nothing. */
-const NOTHING = ['', '<none>'];
+const NOTHING = ['', '<none>', '<unset>', 'N/A'];
+/** Columns that name another object, with its kind. */
+const NAMING: Readonly<Record<string, string>> = {
+  Node: 'node',
+  Volume: 'persistentvolume',
+  Claim: 'persistentvolumeclaim',
+  StorageClass: 'storageclass',
+};
 
 /** A Kubernetes object: first why it is as it is, then what `kubectl describe` would tell first. */
 export default function ObjectCard({ id }: { id: string }) {
@@ -120,7 +128,16 @@ function Facts({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) 
   const own = [...objects.values()].filter((one) => belongsTo(one, id)).map((one) => one.id);
   const rows = facts
     .filter(({ name, value }) => name !== 'Status' && !NOTHING.includes(value))
-    .map((fact) => (fact.name === 'Node' ? { ...fact, to: `node/${fact.value}` } : fact));
+    .map((fact) =>
+      fact.name in NAMING ? { ...fact, to: `${NAMING[fact.name]}/${fact.value}` } : fact,
+    );
+  const claims = (object?.kind === 'Pod' ? claimsOf(object as Pod) : []).map(
+    ({ volume, name, key }) => ({
+      name: `Volume ${volume}`,
+      value: name,
+      to: `persistentvolumeclaim/${key}`,
+    }),
+  );
   const controlledBy =
     owner === undefined
       ? []
@@ -128,13 +145,13 @@ function Facts({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) 
           {
             name: 'Controlled By',
             value: `${owner.kind}/${owner.name}`,
-            to: `${owner.kind.toLowerCase()}/${namespace}/${owner.name}`,
+            to: [owner.kind.toLowerCase(), namespace, owner.name].filter(Boolean).join('/'),
           },
         ];
   return (
     <section>
       <h3>{words.facts}</h3>
-      <Fields isWide rows={[...rows, ...controlledBy]} />
+      <Fields isWide rows={[...rows, ...claims, ...controlledBy]} />
       {own.length > 0 && <EntityLinks ids={own} />}
     </section>
   );

@@ -10,7 +10,8 @@ const MOST = 24;
 export default function ObjectList() {
   const { store } = useOrrery();
   const said = exploreTexts[useOrreryState(({ view }) => view.lang)];
-  const { workloads, pods, nodes } = readCluster(useOrreryState(({ instant }) => instant.objects));
+  const objects = useOrreryState(({ instant }) => instant.objects);
+  const { workloads, pods, nodes } = readCluster(objects);
   const sets = workloads.map((one) => ({
     ...one,
     status: said.ready(one.ready, one.wanted),
@@ -21,11 +22,24 @@ export default function ObjectList() {
     namespace: 'default',
     status: `${one.isReady ? 'Ready' : 'NotReady'}${one.isCordoned ? ',SchedulingDisabled' : ''}`,
   }));
+  const listed = [...objects.values()]
+    .filter((one) => one.kind === 'listed')
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
+    .map((one) => ({
+      ...one,
+      namespace: one.namespace || 'default',
+      status: one.type === 'PodDisruptionBudget' ? said.allowed(one.gist) : one.gist,
+      isReady: !one.isInTheWay,
+    }));
   const groups = [
     { title: said.deployments, rows: sets.filter(({ type }) => type === 'Deployment') },
     { title: said.replicaSets, rows: sets.filter(({ type }) => type === 'ReplicaSet') },
     { title: said.pods, rows: pods.map((pod) => ({ ...pod, status: pod.printedStatus })) },
     { title: said.nodes, rows: machines },
+    ...Object.entries(said.listed).map(([kind, title]) => ({
+      title,
+      rows: listed.filter(({ type }) => type === kind),
+    })),
   ].filter(({ rows }) => rows.length > 0);
   return (
     <div className="object-list">

@@ -62,6 +62,15 @@ export const exploreTexts = {
     replicaSets: 'ReplicaSets',
     pods: 'Pods',
     nodes: 'Nodes',
+    listed: {
+      PersistentVolumeClaim: 'Claims',
+      PersistentVolume: 'Volumes',
+      StorageClass: 'Storage classes',
+      CSINode: 'Drivers of nodes',
+      PodDisruptionBudget: 'Disruption budgets',
+      PriorityClass: 'Priority classes',
+    },
+    allowed: (count: string) => `${count} may be evicted`,
     ready: (ready: number, wanted: number) => `${ready} of ${wanted} ready`,
   },
   ko: {
@@ -88,6 +97,15 @@ export const exploreTexts = {
     replicaSets: '레플리카셋',
     pods: '파드',
     nodes: '노드',
+    listed: {
+      PersistentVolumeClaim: '클레임',
+      PersistentVolume: '볼륨',
+      StorageClass: '스토리지 클래스',
+      CSINode: '노드의 드라이버',
+      PodDisruptionBudget: '중단 예산',
+      PriorityClass: '우선순위 클래스',
+    },
+    allowed: (count: string) => `${count}개 축출 가능`,
     ready: (ready: number, wanted: number) => `${wanted}개 중 ${ready}개 준비`,
   },
 };

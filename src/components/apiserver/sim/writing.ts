@@ -189,7 +189,7 @@ function create(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     return WAITS;
   }
   const body = flight.object as KubeObject; // decoded before
-  const { deletionTimestamp, deletionGracePeriodSeconds, ...wanted } = body.metadata;
+  const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...wanted } = body.metadata;
   const metadata: ObjectMeta = {
     ...wanted,
     name: isDrawn ? drawName(turn, generateName) : name,
@@ -269,7 +269,13 @@ function endpointOf(
 
 /** What only the server writes stays. Metadata that says the same is the same object. */
 function metadataOf(wanted: ObjectMeta, before: ObjectMeta): ObjectMeta {
-  const { generation, deletionTimestamp, deletionGracePeriodSeconds, ...rest } = wanted;
+  const {
+    generation,
+    deletionTimestamp,
+    deletionGracePeriodSeconds,
+    namespace: _,
+    ...rest
+  } = wanted;
   const { name, namespace, uid, creationTimestamp, resourceVersion } = before;
   const metadata: ObjectMeta = {
     ...withoutEmpty(rest),
@@ -320,7 +326,10 @@ function versionRefusal(
     return resourceVersion === metadata.resourceVersion ? null : conflict(kind, name, MODIFIED);
   if (kind.isUnconditional || info.subresource !== '') return null;
   const field = 'metadata.resourceVersion';
-  return invalid(kind, name, [invalidValue(field, 0, 'must be specified for an update')]);
+  // Here the server names the resource, not the kind.
+  return invalid({ ...kind, kind: kind.resource }, name, [
+    invalidValue(field, 0, 'must be specified for an update'),
+  ]);
 }
 
 function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject): Typed {

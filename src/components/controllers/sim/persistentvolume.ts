@@ -358,6 +358,6 @@ function* release(job: Binder, given: Volume): Sync {
   }
   const why = spec.hostPath
     ? `host_path deleter only supports /tmp/.+ but received provided ${spec.hostPath.path}`
-    : `error getting deleter volume plugin for volume "${metadata.name}": no deletable volume plugin matched`;
+    : `error getting deleter volume plugin for volume "${metadata.name}": no ${spec.nfs ? 'deletable ' : ''}volume plugin matched`;
   job.report(yield* enter(job, volume, 'Failed', why), 'Warning', 'VolumeFailedDelete', why);
 }

@@ -5,6 +5,7 @@ import { delimiter, dirname, join } from 'node:path';
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
+import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { pathOf } from '../../../../src/kube/api';
 import type { KubeObject, Node, Status } from '../../../../src/kube/types';
@@ -74,8 +75,8 @@ export class Conversation {
 
   private async create(object: KubeObject): Promise<void> {
     const { apiVersion, kind, metadata } = object;
-    const resource = `${kind.toLowerCase()}s`;
-    const namespace = kind === 'Namespace' ? undefined : (metadata.namespace ?? 'default');
+    const { resource = '', isNamespaced } = KINDS.find((one) => one.kind === kind) ?? {};
+    const namespace = isNamespaced ? (metadata.namespace ?? 'default') : undefined;
     const path = pathOf({ apiVersion, resource }, { namespace });
     const { live } = this.session;
     const answer = await new Promise<{ readonly code: number; readonly body: unknown }>(
@@ -103,7 +104,7 @@ export class Conversation {
     const end = live.now + LONGEST;
     let quietSince = live.now;
     let seen = objectsIn(live);
-    const quiet = wait.startsWith('Namespace') ? NAMESPACE_QUIET : QUIET;
+    const quiet = QUIET_OF[wait.split(' ')[0] ?? ''] ?? QUIET;
     while (live.now < end && live.now - quietSince < quiet) {
       runTo(live, live.now + SECOND / 4);
       const now = objectsIn(live);
@@ -169,8 +170,11 @@ export class Conversation {
 
 /** Nothing changes for so long: it will stay as it is. */
 const QUIET = 4 * SECOND;
-/** Its controller lets up to 8 s pass between two looks. */
-const NAMESPACE_QUIET = 9 * SECOND;
+/** Their controllers let up to 8 s and 15 s pass between two looks. */
+const QUIET_OF: Readonly<Record<string, number>> = {
+  Namespace: 9 * SECOND,
+  PersistentVolumeClaim: 16 * SECOND,
+};
 const LONGEST = 120 * SECOND;
 /** kubectl needs so long to start. */
 const START = SECOND / 5;
@@ -209,6 +213,8 @@ class PatientPace implements Pace {
   private live: LiveRun | null = null;
   private timer: NodeJS.Timeout | undefined;
   private sentAt = 0;
+  /** Model time when kubectl last waited for the cluster. */
+  private awakeAt = 0;
 
   lead(live: LiveRun): Pace {
     this.live = live;
@@ -234,11 +240,13 @@ class PatientPace implements Pace {
   private readonly tick = (): void => {
     const { live } = this;
     if (live === null) return;
+    if (live.unanswered + live.streams > 0 || this.commands === 0) this.awakeAt = live.now;
     if (live.unanswered > 0) live.advance(live.now + SECOND, () => live.unanswered === 0);
     else if (this.commands > 0 && performance.now() - this.sentAt > this.patience(live)) {
       // It waits for something to happen, or sleeps between two looks.
       const heard = live.told;
-      live.advance(live.now + STRIDE, () => live.told !== heard);
+      if (live.now < this.awakeAt + SLEEP_MOST)
+        live.advance(live.now + STRIDE, () => live.told !== heard);
     }
     this.timer = setTimeout(this.tick, 1);
   };
@@ -252,6 +260,8 @@ class PatientPace implements Pace {
 const READING_MILLIS = 40;
 /** … and whoever asks nothing for so long, without a watch, sleeps. */
 const SLEEPING_MILLIS = 700;
+/** A drain that sleeps for 5 s must not find its nodes minutes older. */
+const SLEEP_MOST = 12 * SECOND;
 /** So far time goes at once: kubectl's own limits are short, and count by the clock. */
 const STRIDE = SECOND / 25;
 

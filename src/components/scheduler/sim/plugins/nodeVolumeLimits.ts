@@ -35,8 +35,6 @@ interface Attachment {
   readonly driver: string;
   /** Pods that share a volume count it once. */
   readonly handle: string;
-  /** `kubernetes.io/aws-ebs`: it counts only on nodes that have left such disks to the driver. */
-  readonly migrated?: string;
 }
 
 function attaches(pod: Pod): boolean {
@@ -48,10 +46,8 @@ function attaches(pod: Pod): boolean {
 function oldDisks(volume: object): Attachment[] {
   const found = MIGRATED.find(([field]) => field in volume);
   if (found === undefined) return [];
-  const [field, id, name, driver] = found;
-  return [
-    { driver, handle: String(Object(volume)[field]?.[id]), migrated: `kubernetes.io/${name}` },
-  ];
+  const [field, id, , driver] = found;
+  return [{ driver, handle: String(Object(volume)[field]?.[id]) }];
 }
 
 function attachmentsOf(pod: Pod, snapshot: Snapshot): Attachment[] {
@@ -62,13 +58,7 @@ function attachmentsOf(pod: Pod, snapshot: Snapshot): Attachment[] {
       return spec.csi ? { driver: spec.csi.driver, handle: spec.csi.volumeHandle } : oldDisks(spec);
     // A volume that is still to be made will be its class's.
     const maker = claim && classIn(snapshot, claim);
-    if (maker === undefined) return [];
-    const driver = driverOf(maker);
-    return {
-      driver,
-      handle: `claim ${key}`,
-      ...(driver !== maker.provisioner && { migrated: maker.provisioner }),
-    };
+    return maker ? { driver: driverOf(maker), handle: `claim ${key}` } : [];
   });
   return [...claimed, ...(pod.spec.volumes ?? []).flatMap(oldDisks)];
 }
@@ -84,14 +74,10 @@ function limitsOf({ spec }: CSINode): ReadonlyMap<string, number> {
 function excess(own: readonly Attachment[], node: NodeInfo, snapshot: Snapshot): Refusal | null {
   const drivers = snapshot.objects.csinodes.get(node.name) as CSINode | undefined;
   if (drivers === undefined || own.length === 0) return null;
-  const left =
-    drivers.metadata.annotations?.['storage.alpha.kubernetes.io/migrated-plugins']?.split(',');
   const attached = node.pods.flatMap((other) => attachmentsOf(other, snapshot));
   const over = [...limitsOf(drivers)].flatMap(([driver, limit]) => {
-    const counts = (one: Attachment) =>
-      one.driver === driver && (!one.migrated || left?.includes(one.migrated));
     const count = (all: readonly Attachment[]) =>
-      new Set(all.filter(counts).map(({ handle }) => handle)).size;
+      new Set(all.filter((one) => one.driver === driver).map(({ handle }) => handle)).size;
     const used = count(attached);
     const request = count([...attached, ...own]) - used;
     return request > 0 && used + request > limit
