@@ -107,3 +107,26 @@ test('the commit line passes through every row', () => {
   expect(stair.startsWith('M')).toBe(true);
   expect(stair.match(/M/g)).toHaveLength(1);
 });
+
+test('after a far jump the same elements are other cells, each where it belongs', () => {
+  const world = readWorld({ values: () => WORLDS['two-leaders'] ?? [] });
+  const given = { world, width: WIDTH, selection: null, differing: new Set<string>() };
+  const marks = layoutLog({ ...given, texts: texts.en, form: 'full' });
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  const seen = (further: number) => {
+    const cells = marks.cells.map((one) => ({ ...one, id: one.id + further, x: one.x + further }));
+    drawLog(svg, { ...marks, origin: marks.origin - further, cells });
+    const strip = svg.querySelector('.cells')?.getAttribute('transform') ?? '';
+    const origin = Number.parseFloat(strip.slice('translate('.length));
+    const plates = [...svg.querySelectorAll('.cell .plate')];
+    expect(
+      plates.map((one) => [
+        one.parentElement?.dataset.entity,
+        origin + Number(one.getAttribute('x')),
+      ]),
+    ).toEqual(marks.cells.map(({ id, x }) => [id + further, marks.origin + x]));
+    return plates[0];
+  };
+  const first = seen(0);
+  for (const further of [5_000, 5_040, 80]) expect(seen(further)).toBe(first);
+});

@@ -5,8 +5,9 @@ import type { CellMark, LogMarks, RowMark } from './logLayout';
 import type { MemberMark } from './ringMembers';
 
 /** Joins the marks of the log table to SVG. The stair is drawn last, over a halo of the page. */
-export function drawLog(svg: SVGSVGElement, marks: LogMarks): void {
+export function drawLog(svg: SVGSVGElement, laid: LogMarks): void {
   const root = select(svg);
+  const marks = inPlace(svg, laid);
   drawHeads(layer(root, 'heads'), marks);
   drawIndexes(
     layer(root, 'indexes').call(attrs, { transform: `translate(${marks.origin} 0)` }),
@@ -17,6 +18,28 @@ export function drawLog(svg: SVGSVGElement, marks: LogMarks): void {
   drawCells(layer(root, 'cells').call(attrs, { transform: `translate(${marks.origin} 0)` }), marks);
   drawCuts(layer(root, 'cuts'), marks);
   drawStair(layer(root, 'stairs'), marks);
+}
+
+const strips = new WeakMap<Element, { readonly origin: number; readonly shift: number }>();
+
+/**
+ * Cells lie on a strip that slides, so that none is written anew while the log grows. After a jump further than one can
+ * see, the strip stays and the new cells take the places of the old ones, for the same reason.
+ */
+function inPlace(svg: SVGSVGElement, marks: LogMarks): LogMarks {
+  const { origin, width, cells, columns } = marks;
+  const before = strips.get(svg) ?? { origin, shift: 0 };
+  const moved = origin - before.origin;
+  const shift = before.shift + (Math.abs(moved) > width ? moved : 0);
+  strips.set(svg, { origin, shift });
+  if (shift === 0) return marks;
+  const shifted = <M extends { readonly x: number }>(mark: M) => ({ ...mark, x: mark.x + shift });
+  return {
+    ...marks,
+    origin: origin - shift,
+    cells: cells.map(shifted),
+    columns: columns.map(shifted),
+  };
 }
 
 function drawHeads(root: Layer, { heads, fold }: LogMarks): void {
