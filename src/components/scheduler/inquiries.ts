@@ -26,6 +26,7 @@ type Sentence =
   | 'podRejected'
   | 'podBound'
   | 'podBinding'
+  | 'podPreBinding'
   | 'podSought'
   | 'podQueued'
   | 'podGated'
@@ -184,7 +185,11 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
     return explanation('noScheduler', { ...values, scheduler: schedulerName });
   const { cycle, bindings, queue } = working;
   const binding = bindings.get(key);
-  if (binding !== undefined) return explanation('podBinding', { ...values, node: binding.node });
+  if (binding !== undefined)
+    return explanation(binding.phase === 'PreBind' ? 'podPreBinding' : 'podBinding', {
+      ...values,
+      node: binding.node,
+    });
   if (cycle !== null && keyOfPod(cycle.queued.pod) === key)
     return explanation(
       'podSought',

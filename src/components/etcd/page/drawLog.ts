@@ -5,8 +5,9 @@ import type { CellMark, LogMarks, RowMark } from './logLayout';
 import type { MemberMark } from './ringMembers';
 
 /** Joins the marks of the log table to SVG. The stair is drawn last, over a halo of the page. */
-export function drawLog(svg: SVGSVGElement, marks: LogMarks): void {
+export function drawLog(svg: SVGSVGElement, laid: LogMarks): void {
   const root = select(svg);
+  const marks = inPlace(svg, laid);
   drawHeads(layer(root, 'heads'), marks);
   drawIndexes(
     layer(root, 'indexes').call(attrs, { transform: `translate(${marks.origin} 0)` }),
@@ -17,6 +18,28 @@ export function drawLog(svg: SVGSVGElement, marks: LogMarks): void {
   drawCells(layer(root, 'cells').call(attrs, { transform: `translate(${marks.origin} 0)` }), marks);
   drawCuts(layer(root, 'cuts'), marks);
   drawStair(layer(root, 'stairs'), marks);
+}
+
+const strips = new WeakMap<Element, { readonly origin: number; readonly shift: number }>();
+
+/**
+ * Cells lie on a strip that slides, so that none is written anew while the log grows. After a jump further than one can
+ * see, the strip stays and the new cells take the places of the old ones, for the same reason.
+ */
+function inPlace(svg: SVGSVGElement, marks: LogMarks): LogMarks {
+  const { origin, width, cells, columns } = marks;
+  const before = strips.get(svg) ?? { origin, shift: 0 };
+  const moved = origin - before.origin;
+  const shift = before.shift + (Math.abs(moved) > width ? moved : 0);
+  strips.set(svg, { origin, shift });
+  if (shift === 0) return marks;
+  const shifted = <M extends { readonly x: number }>(mark: M) => ({ ...mark, x: mark.x + shift });
+  return {
+    ...marks,
+    origin: origin - shift,
+    cells: cells.map(shifted),
+    columns: columns.map(shifted),
+  };
 }
 
 function drawHeads(root: Layer, { heads, fold }: LogMarks): void {
@@ -49,10 +72,19 @@ function drawIndexes(root: Layer, { columns, cell }: LogMarks): void {
 }
 
 function texts<T>(root: Layer, name: string, data: readonly T[], key: (item: T) => string) {
-  return root
-    .selectAll<SVGTextElement, T>(`text.${name}`)
-    .data(data, key)
-    .join((enter) => enter.append('text').attr('class', name));
+  return reusing(root.selectAll<SVGTextElement, T>(`text.${name}`), data, key).join((enter) =>
+    enter.append('text').attr('class', name),
+  );
+}
+
+/** Joins by key, but after a far jump, which no mark outlasts, by position: to write on elements costs less than to make them. */
+function reusing<E extends SVGElement, T>(
+  all: Selection<E, T, SVGGElement, unknown>,
+  data: readonly T[],
+  key: (item: T) => string,
+) {
+  const drawn = new Set(all.data().map(key));
+  return data.some((item) => drawn.has(key(item))) ? all.data(data, key) : all.data(data);
 }
 
 function drawSlots(root: Layer, { slots, rows, fold, cell }: LogMarks): void {
@@ -128,15 +160,14 @@ function drawRows(root: Layer, { rows, width, heads }: LogMarks): void {
 }
 
 function drawCells(root: Layer, { cells, cell }: LogMarks): void {
-  const all = root
-    .selectAll<SVGGElement, CellMark>('g.cell')
-    .data(cells, ({ id }) => id)
-    .join((enter) => {
+  const all = reusing(root.selectAll<SVGGElement, CellMark>('g.cell'), cells, ({ id }) => id).join(
+    (enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'plate').attr('rx', 2);
       group.append('text');
       return group;
-    });
+    },
+  );
   const groups = changed(all, `${cell.width} ${cell.height}`).call(attrs, {
     class: ({ odd, uncommitted }) =>
       `cell ${odd ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
