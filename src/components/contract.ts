@@ -118,7 +118,7 @@ export interface ChartTransitionView {
   readonly enabled: boolean;
   /** Whether the viewer may set it off by hand; if not, what brings it: a message where nothing is said. */
   readonly fireable: boolean;
-  readonly needs?: 'clock' | 'start';
+  readonly needs?: 'clock' | 'start' | 'work';
 }
 
 /** What led to an event and what came of it: transitive, ascending ids, the event itself in neither. */
@@ -363,8 +363,9 @@ export interface InnerChart {
 /**
  * `fire` = the viewer may set it off: nothing but a timer of the process itself stands before it. `clock` = its
  * rule compares clocks, so the timer alone changes nothing. `start` = it belongs to the start of the process.
+ * `work` = it is what comes of a step of the process.
  */
-type Hand = 'fire' | 'clock' | 'start' | 'message';
+type Hand = 'fire' | 'clock' | 'start' | 'work' | 'message';
 
 export interface ChartField {
   readonly name: string;

@@ -99,7 +99,7 @@ function schedulingActor({ history, world, step }: Moment, address: string): Act
     context: chart.context,
     holds: (guard) => schedulingChart.holds(guard, chart),
     isRunning: state.status === 'running',
-    hand: {},
+    hand: Object.fromEntries(schedulingChart.machine.events.map((type) => [type, 'work'])),
     last: () => lastTransition(history, step, name),
   };
 }

@@ -15,7 +15,7 @@ export interface ChartTexts {
   readonly whole: string;
   readonly near: string;
   /** Why an enabled transition cannot be fired. */
-  readonly only: Readonly<Record<'message' | 'clock' | 'start', string>>;
+  readonly only: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
   readonly notNow: string;
   readonly nothingYet: string;
   readonly noDrawing: string;
@@ -39,6 +39,7 @@ const en: ChartTexts = {
   near: 'Only what matters now',
   only: {
     message: 'comes only with a message',
+    work: 'comes of its own work',
     clock: 'comes only when its time is up: the rule compares clocks',
     start: 'comes only when the process starts',
   },
@@ -65,6 +66,7 @@ const ko: ChartTexts = {
   near: '지금 중요한 것만',
   only: {
     message: '메시지와 함께만 와요',
+    work: '하던 일의 결과로만 와요',
     clock: '때가 되어야만 와요. 규칙이 시각을 비교하거든요',
     start: '프로세스가 시작할 때만 와요',
   },

@@ -110,3 +110,9 @@ it('lets a pod with gates wait for ever', () => {
   const gated = addPod(NO_PODS, podOf('web', { schedulingGates: [{ name: 'quota' }] }), at(0));
   expect([popPod(gated, at(0)), nextFlush(gated, 0, at(0))]).toEqual([null, null]);
 });
+
+it('backs off for as long as it is configured, up to the next whole second', () => {
+  const configuration = { ...DEFAULT_CONFIGURATION, podInitialBackoffSeconds: 3 };
+  const clock = { ...at(0.5, { SchedulerPopFromBackoffQ: false }), configuration };
+  expect(nextFlush(refused(clock, { refusedBy: [] }), 0, clock)).toBe(4 * SECOND);
+});

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { sayRefusal } from '../../../src/components/scheduler/refusalWords';
+import type { SchedulerState } from '../../../src/components/scheduler/types';
 import type { Pod } from '../../../src/kube/types';
 import { KubeCluster, web } from '../../support/kubeCluster';
 
@@ -17,10 +19,10 @@ function requiring(kind: 'podAffinity' | 'podAntiAffinity', term: object = SIBLI
 }
 
 /** With the wording in which the situations were recorded. */
-function clusterWith(deployment: object, nodes: number | object[] = 3): KubeCluster {
+function clusterWith(objects: object, nodes: number | object[] = 3): KubeCluster {
   return new KubeCluster({
     cluster: { nodes },
-    objects: [deployment],
+    objects: [objects].flat(),
     kubeVersion: '1.34.1',
     featureGates: { DynamicResourceAllocation: false },
     ready: 10,
@@ -110,4 +112,87 @@ it('wakes a pod when another one gets the label that it seeks', () => {
   expect(places(cluster)).toEqual(['node-b']);
   patch(cluster, `${PODS}/db`, { metadata: { labels: { app: 'db' } } });
   expect(places(cluster)).toEqual(['node-b', 'node-b']);
+});
+
+function podOf(name: string, cpu: string, spec: object = {}) {
+  const containers = [
+    { name, image: 'busybox', command: ['sleep', '3600'], resources: { requests: { cpu } } },
+  ];
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { app: name } },
+    spec: { containers, ...spec },
+  };
+}
+
+const CLASSES = Object.entries({ mid: 100, high: 1000, top: 10_000 }).map(([name, value]) => ({
+  apiVersion: 'scheduling.k8s.io/v1',
+  kind: 'PriorityClass',
+  metadata: { name },
+  value,
+}));
+
+const queueOf = (cluster: KubeCluster) =>
+  cluster.stateOf<SchedulerState>('scheduler/scheduler').queue;
+
+it('counts what pods request, however idle they are (minio/operator 1975)', () => {
+  const cluster = clusterWith(podOf('idle', '3880m'), 1);
+  cluster.create(PODS, podOf('large', '1'));
+  cluster.create(PODS, podOf('small', '100m'));
+  cluster.for(1);
+  expect(refusals(cluster)).toEqual([
+    '0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.',
+  ]);
+  const [refusal] = queueOf(cluster).pods.get('default/large')?.last?.refusals ?? [];
+  expect(refusal?.operands).toEqual([
+    { resource: 'cpu', allocatable: 4000, used: 3880, request: 1000 },
+  ]);
+  expect(refusal && sayRefusal(refusal, 'en')).toContain('120m');
+});
+
+it('takes the node with the less important victim where each breaks a budget (128307)', () => {
+  const budgets = ['low', 'mid'].map((app) => ({
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: app },
+    spec: { minAvailable: 1, selector: { matchLabels: { app } } },
+  }));
+  const pods = [
+    podOf('high', '1', { nodeName: 'w1', priorityClassName: 'high' }),
+    podOf('low', '1', { nodeName: 'w1' }),
+    podOf('mid', '2', {
+      nodeName: 'w2',
+      priorityClassName: 'mid',
+      terminationGracePeriodSeconds: 1,
+    }),
+  ];
+  const cluster = clusterWith(
+    [...CLASSES, ...budgets, ...pods],
+    ['w1', 'w2'].map((name) => ({ name, cpu: 2 })),
+  );
+  cluster.create(PODS, podOf('top', '2', { priorityClassName: 'top' }));
+  const preemption = () => queueOf(cluster).pods.get('default/top')?.last?.preemption;
+  cluster.untilTrue(() => preemption() != null);
+  expect(preemption()).toMatchObject({
+    decidedBy: 'highestPriority',
+    candidates: [{ violations: 1 }, { violations: 1 }],
+  });
+  cluster.for(6);
+  expect(podsOf(cluster).map(({ metadata, spec }) => `${metadata.name} ${spec.nodeName}`)).toEqual([
+    'high w1',
+    'low w1',
+    'top w2',
+  ]);
+});
+
+it('takes its nomination from a pod when a more important one preempts on the same node', () => {
+  const cluster = clusterWith([...CLASSES, podOf('low', '4')], 1);
+  for (const name of ['mid', 'top']) {
+    cluster.create(PODS, podOf(name, '4', { priorityClassName: name }));
+    cluster.for(0.3);
+    const nominated = podsOf(cluster).filter(({ status }) => status.nominatedNodeName);
+    expect(nominated.map(({ metadata }) => metadata.name)).toEqual([name]);
+    expect(queueOf(cluster).nominated.map(({ pod }) => pod.metadata.name)).toEqual([name]);
+  }
 });

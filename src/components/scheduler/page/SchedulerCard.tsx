@@ -1,9 +1,16 @@
-import { useObject } from '../../../ui/asking';
+import { type ReactNode, useState } from 'react';
+import { useChart, useIsStill, useObject } from '../../../ui/asking';
 import { EntityLink, Fields, ProcessCard } from '../../../ui/card';
+import { part } from '../../../ui/later';
 import { printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import { short } from '../../explanation';
+import { schedulerNameOf } from '../configuration';
 import type { QueuePart, SchedulerView } from '../types';
+import { ScoringForm } from './ScoringForm';
+
+// Brings the layout library along.
+const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));
 
 /** Names and order of the queue's parts are the scheduler's own. */
 const PARTS = [
@@ -16,7 +23,11 @@ const PARTS = [
 /** Which pod a kube-scheduler looks for a node for, and which ones wait. */
 export default function SchedulerCard({ id }: { id: string }) {
   const words = schedulerTexts[useOrreryState(({ view }) => view.lang)];
-  const lease = useObject('lease/kube-system/kube-scheduler');
+  const leaseName = useOrreryState(({ instant }) => {
+    const view = instant.objects.get(id);
+    return view?.kind === 'scheduler' ? view.configuration.leaderElection.resourceName : '';
+  });
+  const lease = useObject(`lease/kube-system/${leaseName}`);
   const holder = lease?.facts.find(({ name }) => name === 'Holder')?.value ?? '';
   return (
     <ProcessCard
@@ -38,6 +49,18 @@ export default function SchedulerCard({ id }: { id: string }) {
               ]}
             />
           </section>
+          {scheduler.configuration.profiles.map((profile) => (
+            <Folded key={schedulerNameOf(profile)} title={words.scores(schedulerNameOf(profile))}>
+              <ScoringForm
+                key={JSON.stringify(profile)}
+                target={scheduler.name}
+                profile={profile}
+              />
+            </Folded>
+          ))}
+          <Folded title={words.cycle}>
+            <Cycle scheduler={scheduler} />
+          </Folded>
           <Working scheduler={scheduler} />
           {scheduler.queue.length > 0 && (
             <section>
@@ -60,6 +83,27 @@ export default function SchedulerCard({ id }: { id: string }) {
         </>
       )}
     </ProcessCard>
+  );
+}
+
+/** What it holds is made, and its libraries are fetched, when it is opened. */
+function Folded({ title, children }: { title: string; children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="raw" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+function Cycle({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView }) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isStill = useIsStill();
+  const chart = useChart(id, `${status} ${cycle?.phase}`);
+  // Nothing of it can be set off by hand.
+  return (
+    chart && <StatechartFigure chart={chart} lang={lang} isStill={isStill} onFire={() => {}} />
   );
 }
 
@@ -92,6 +136,8 @@ export const schedulerTexts = {
     leads: 'Works: it finds a node for each pod that has none.',
     standsBy: 'Stands by: it does not hold the lease.',
     holder: 'lease holder',
+    scores: (profile: string) => `How ${profile} scores`,
+    cycle: 'Scheduling cycle',
     now: 'Now',
     waiting: 'Pods that wait',
   },
@@ -99,6 +145,8 @@ export const schedulerTexts = {
     leads: '일하고 있어요. 노드가 없는 파드마다 노드를 찾아요.',
     standsBy: '대기 중이에요. 리스를 쥐고 있지 않아요.',
     holder: '리스 보유자',
+    scores: (profile: string) => `${profile}의 점수 설정`,
+    cycle: '스케줄링 사이클',
     now: '지금',
     waiting: '기다리는 파드',
   },

@@ -78,6 +78,7 @@ export function cacheOf(nodes: readonly Node[], pods: readonly Pod[]): NodeCache
   for (const { pod, node } of placed.values())
     infos.set(node, withPod(infos.get(node) ?? emptyNode(node), pod));
   return {
+    ...NO_NODES,
     nodes: SortedMap.of(infos),
     zones: [...zones].map(([name, nodes]) => ({ name, nodes })),
     placed: SortedMap.of(placed),
