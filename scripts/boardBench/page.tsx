@@ -12,13 +12,26 @@ import { type Orrery, OrreryContext, useOrreryState } from '../../src/ui/orrery'
 const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 /** The worker answers in the order in which it is asked. */
 const waiting: ((answer: unknown) => void)[] = [];
+let last: Promise<unknown> | undefined;
 let onView = () => {};
 worker.onmessage = ({ data }) => waiting.shift()?.(data);
 
+/** Time for an answer to be laid out and painted. */
+const drawn = () => new Promise((resolve) => setTimeout(resolve, 60));
+
 async function query(name: string, ask: unknown): Promise<unknown> {
+  const isView = name !== 'schedulingBoard' && name !== 'change';
+  if (isView) {
+    // The other question of this change goes first.
+    await Promise.resolve();
+    await last;
+    await drawn();
+    await new Promise(requestAnimationFrame);
+  }
   worker.postMessage({ name, ask });
-  const answer = await new Promise((resolve) => waiting.push(resolve));
-  if (name !== 'schedulingBoard' && name !== 'change') onView();
+  last = new Promise((resolve) => waiting.push(resolve));
+  const answer = await last;
+  if (isView) onView();
   return answer;
 }
 
@@ -26,10 +39,7 @@ const store = createOrreryStore({ lang: 'en' });
 // A run that stands still asks at once; one that plays, four times a second.
 store.setState({ playback: { state: 'paused' } });
 
-/** Time for the last answer to be laid out and painted. */
-const DRAWN_MILLIS = 60;
-
-/** Each change begins with an animation frame and no other is asked for: a trace then sums up all that it costs. */
+/** Each of a change's two answers is asked for in an animation frame, and no other is: a trace sums up what follows. */
 async function change(share: number, times: number): Promise<void> {
   for (let i = 0; i < times; i += 1) {
     await query('change', share);
@@ -40,7 +50,7 @@ async function change(share: number, times: number): Promise<void> {
         instant: { ...instant, step: instant.step + 1, at: instant.at + 100_000 },
       }));
     });
-    await new Promise((resolve) => setTimeout(resolve, DRAWN_MILLIS));
+    await drawn();
   }
 }
 Object.assign(window, { change });

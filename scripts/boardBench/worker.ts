@@ -14,6 +14,7 @@ import { addPod } from '../../src/components/scheduler/sim/schedulingQueue';
 import type { NodeCache, SchedulerState } from '../../src/components/scheduler/types';
 import { drawInteger } from '../../src/kernel/draw';
 import type { Node, Pod } from '../../src/kube/types';
+import { handedOver } from '../../src/player/wire';
 import { readDocument } from '../../src/scenario/read';
 
 /** 5,000 nodes with 30,000 pods; the board's questions are answered by the functions that answer them in a run. */
@@ -120,6 +121,7 @@ const ANSWERS: Readonly<Record<string, (ask: never) => unknown>> = {
   schedulingComparison: () => comparisonOf(present(), [], []),
 };
 
-addEventListener('message', ({ data }: MessageEvent<{ name: string; ask: never }>) =>
-  postMessage(ANSWERS[data.name]?.(data.ask)),
-);
+addEventListener('message', ({ data }: MessageEvent<{ name: string; ask: never }>) => {
+  const answer = ANSWERS[data.name]?.(data.ask);
+  postMessage(answer, { transfer: handedOver(answer) });
+});

@@ -1,3 +1,4 @@
+import { range, sum } from 'd3-array';
 import { traceFrames, withStand } from './browser';
 import { type Figures, quantile, rounded } from './measure';
 import { machineSpeed } from './raft';
@@ -7,9 +8,10 @@ const WARM_UP = 6;
 const CHANGES = 20;
 
 /**
- * Processor time of the main thread for one change among 5,000 nodes and 30,000 pods: answers arrive from a worker,
- * React and D3 work, the browser lays out and paints. All of it counts as one frame, though it may be spread over
- * three. Targets: 8 ms where 1 % of the pods change, 33 ms where every node and pod is another one.
+ * Processor time of the main thread among 5,000 nodes and 30,000 pods. A change brings two answers from the worker,
+ * frames apart: head and queue, then the open view. Receiving one, React, D3, layout, paint and garbage count as one
+ * frame, and the heavier of the two is reported. Targets: 8 ms where 1 % of the pods change, 33 ms where every node and
+ * pod is another one.
  *
  * A scenario has at most 500 nodes, so the board stands alone here (`scripts/boardBench`), without the frames of a run.
  */
@@ -27,15 +29,24 @@ export function benchBoard({ names }: { readonly names: readonly string[] }): Pr
         if (tab === 'topology') await page.getByRole('rowheader').first().click();
         await change(1, WARM_UP);
         // A trace ends within its last frame. Half of the small changes happen in each of the two clusters.
-        const traced = (share: number, times: number) =>
-          traceFrames(stand, page, () => change(share, times + 1));
+        const traced = async (share: number, times: number) => {
+          const frames = await traceFrames(stand, page, () => change(share, times + 1));
+          if (frames.length !== 2 * times + 1) throw new Error('a change did not have two frames');
+          return range(times).map((i) => frames.slice(2 * i, 2 * i + 2).map(({ cpu }) => cpu));
+        };
         const some = await traced(0.01, CHANGES / 2);
         const full = await traced(1, CHANGES);
         some.push(...(await traced(0.01, CHANGES / 2)));
         for (const [what, frames] of Object.entries({ '1 %': some, full })) {
-          const millis = frames.map(({ cpu }) => cpu);
+          const millis = frames.map((both) => Math.max(...both));
           figures[`${tab}, ${what}: median ms`] = rounded(quantile(millis, 0.5));
           figures[`${tab}, ${what}: p95 ms`] = rounded(quantile(millis, 0.95));
+          figures[`${tab}, ${what}: both frames ms`] = rounded(
+            quantile(
+              frames.map((both) => sum(both)),
+              0.5,
+            ),
+          );
         }
       }
       return figures;

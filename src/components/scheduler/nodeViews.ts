@@ -4,7 +4,7 @@ import type { Pod } from '../../kube/types';
 import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './configuration';
 import { distinctRefusals } from './refusalWords';
 import { reviewOf } from './review';
-import { longestOf, ranked, type Shelf, shelve, ZONE } from './sheet';
+import { longestOf, type Named, ranked, type Shelf, shelve, ZONE } from './sheet';
 import type { Spread } from './sim/framework';
 import { labelOf } from './sim/nodeCache';
 import { type Configured, profileFor, profileOf } from './sim/plugins';
@@ -26,10 +26,9 @@ export interface Case {
 export type Extent = readonly [cpu: number, memory: number];
 export type Tile = readonly [key: string, requests: Extent, limits: Extent];
 
-export interface Floor {
+export interface Floor extends Named {
   readonly tile: Tile;
   readonly home: string;
-  readonly names: readonly string[];
   /** In the order of `names`. */
   readonly boxes: Shelf<Box>;
   /** Of the largest nodes. */
@@ -59,7 +58,7 @@ export function floorOf(found: Case): Floor {
   return {
     tile: tileOf(found.pod),
     home: found.home,
-    names: boxes.map(({ name }) => name),
+    names: boxes.map(({ name }) => name).join('\n'),
     boxes: shelve(boxes),
     most: [most(0), most(1)],
     pods: sumOf(boxes, ({ tiles }) => tiles.length),

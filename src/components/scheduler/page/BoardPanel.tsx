@@ -1,5 +1,5 @@
 import './board.css';
-import { memo, useCallback, useState, useSyncExternalStore } from 'react';
+import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import { keyOf } from '../../../kube/api';
 import type { Pod } from '../../../kube/types';
 import type { Queries, QueryName } from '../../../player/types';
@@ -13,6 +13,7 @@ import { onResize } from '../../../ui/pageLayout';
 import type { PanelProps, Side } from '../../panel';
 import type { Board, Tried } from '../board';
 import { sayRefusal } from '../refusalWords';
+import { wordingOf } from '../sheet';
 import { boardTexts, podName } from './boardTexts';
 import { Demands } from './Demands';
 import { FailedMessage, useLink } from './FailedMessage';
@@ -254,10 +255,11 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
   const words = boardTexts[lang];
   const height = useRoom(290);
   const sheet = useAsked('schedulingSheet', { pod, event, before }, side, event !== undefined);
-  const link = useLink(sheet?.wording ?? []);
+  const wording = useMemo(() => wordingOf(sheet?.wording ?? []), [sheet]);
+  const link = useLink(wording);
   const [outlined, outline] = useState('');
   if (sheet == null) return <Nothing answer={sheet} lang={lang} />;
-  const { wording, preemption, changes, gate, isTried, names } = sheet;
+  const { preemption, changes, gate, isTried, order } = sheet;
   return (
     <>
       <Demands pod={sheet.pod} was={sheet.was} lang={lang} onOutline={outline} />
@@ -273,8 +275,8 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
         )}
         {wording.length > 0 && isTried && <b className="board-failed">FailedScheduling</b>}{' '}
         {wording.length === 0 &&
-          sheet.asked < names.length &&
-          words.unasked(names.length - sheet.asked)}{' '}
+          sheet.asked < order.length &&
+          words.unasked(order.length - sheet.asked)}{' '}
         {changes !== null && words.since(changes)}
       </p>
       {wording.length > 0 && <FailedMessage wording={wording} link={link} />}
@@ -286,7 +288,7 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
             .join(', ')}
         </p>
       )}
-      {names.length === 0 ? (
+      {order.length === 0 ? (
         <Nothing answer={sheet} lang={lang} />
       ) : (
         <Matrix review={sheet} link={link} lang={lang} height={height} outlined={outlined} />
@@ -303,7 +305,7 @@ const PackingTab = memo(function PackingTab({
 }: TabProps & Pick<PodBoardProps, 'onChoose'>) {
   const height = useRoom(120);
   const floor = useAsked('schedulingFloor', { pod }, side);
-  if (!floor?.names.length) return <Nothing answer={floor} lang={lang} />;
+  if (!floor?.boxes.ends.length) return <Nothing answer={floor} lang={lang} />;
   return <Packing floor={floor} height={height} lang={lang} onChoose={onChoose} />;
 });
 
@@ -311,10 +313,15 @@ const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const [constraint, setConstraint] = useState(0);
   const [toggled, setToggled] = useState<readonly string[]>([]);
   const height = useRoom(140);
+  const toggle = useCallback(
+    (path: string) =>
+      setToggled((old) =>
+        old.includes(path) ? old.filter((one) => one !== path) : [...old, path],
+      ),
+    [],
+  );
   const tree = useAsked('schedulingTree', { pod, constraint, toggled }, side);
   if (!tree?.branches.ends.length) return <Nothing answer={tree} lang={lang} />;
-  const toggle = (path: string) =>
-    setToggled(toggled.includes(path) ? toggled.filter((one) => one !== path) : [...toggled, path]);
   return (
     <Topology
       tree={tree}

@@ -1,9 +1,9 @@
-import { useMemo, useState } from 'react';
+import { memo, useMemo, useState } from 'react';
 import type { Lang } from '../../../store/view';
 import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../refusalWords';
-import { itemAt, type Row, type Sheet, sheetOf, type Verdict, verdictOf } from '../sheet';
+import { itemAt, namesOf, type Row, type Sheet, sheetOf, type Verdict, verdictOf } from '../sheet';
 import type { NodeScore, Review } from '../types';
-import { counts, fragmentsOf, type Link, letterOf } from './FailedMessage';
+import { counts, type Link, letterOf } from './FailedMessage';
 import { matrixTexts } from './matrixTexts';
 import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';
 
@@ -21,26 +21,33 @@ interface MatrixProps {
 const VERDICTS = ['passed', 'refused', 'wouldRefuse', 'notRun', 'skipped', 'unasked'] as const;
 
 /** Nodes × plugins: every verdict and every score of one search. It knows no store and no player. */
-export function Matrix({ review, link, lang, height = 420, outlined = '' }: MatrixProps) {
+export const Matrix = memo(function Matrix({
+  review,
+  link,
+  lang,
+  height = 420,
+  outlined = '',
+}: MatrixProps) {
   const words = matrixTexts[lang];
   const sheet = useMemo(() => ('rows' in review ? review : sheetOf(review)), [review]);
   const { ruler, em, width, isNarrow } = useLetters();
   const [isRanked, setRanked] = useState(true);
   const [wanted, setColumn] = useState(0);
-  const { names } = sheet;
+  const count = sheet.order.length;
+  const ranks = useMemo(() => new Uint32Array(count).map((_, i) => i), [count]);
   // Among very many, those that a fragment counts would be out of sight.
-  const only = names.length > ROWS_AT_ONCE ? link.pressed : null;
+  const only = count > ROWS_AT_ONCE ? link.pressed : null;
   const places = useMemo(() => {
-    const all = isRanked ? sheet.order.map((_, i) => i) : sheet.order;
-    return only === null ? all : all.filter((i) => counts(only, sheet.names[i] ?? ''));
-  }, [sheet, isRanked, only]);
-  const nameAt = (row: number | null) => names[places[row ?? -1] ?? -1] ?? '';
+    const all = isRanked ? ranks : sheet.order;
+    return only === null ? all : all.filter((i) => counts(only, namesOf(sheet)[i] ?? ''));
+  }, [sheet, ranks, isRanked, only]);
+  const nameAt = (row: number | null) => namesOf(sheet)[places[row ?? -1] ?? -1] ?? '';
   const rowAt = (row: number) => itemAt(sheet.rows, places[row] ?? -1);
   const filters = sheet.filters
     .map((filter, at) => ({ ...filter, at }))
     .filter(({ isSkipped }) => !(isNarrow && isSkipped));
   const best = itemAt(sheet.rows, 0)?.score ?? null;
-  const active = link.picked === '' ? -1 : places.indexOf(names.indexOf(link.picked));
+  const active = link.picked === '' ? -1 : places.indexOf(namesOf(sheet).indexOf(link.picked));
   const column = Math.min(wanted, filters.length + 1);
   const why = useInView(active < 0 ? '' : `${link.picked} ${column}`);
   const hasZones = sheet.hasZones && width >= 58 * em;
@@ -108,7 +115,7 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const picked = rowAt(active);
   const isOfUse = (verdict: Verdict) =>
-    verdict === 'unasked' ? sheet.asked < names.length : verdict !== 'skipped' || !isNarrow;
+    verdict === 'unasked' ? sheet.asked < count : verdict !== 'skipped' || !isNarrow;
   return (
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
@@ -129,7 +136,11 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
           setColumn(cursor?.column ?? 0);
         }}
         onHover={(row) => link.pointNode(nameAt(row))}
-        reveal={link.lit === null ? -1 : places.findIndex((i) => counts(link.lit, names[i] ?? ''))}
+        reveal={
+          link.lit === null
+            ? -1
+            : places.findIndex((i) => counts(link.lit, namesOf(sheet)[i] ?? ''))
+        }
       />
       <div className="ng-legend">
         {VERDICTS.filter(isOfUse).map((verdict) => (
@@ -146,7 +157,7 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
         )}
         {only !== null && (
           <button type="button" className="link" onClick={() => link.press(null)}>
-            {words.showAll(places.length, names.length)}
+            {words.showAll(places.length, count)}
           </button>
         )}
         <button type="button" className="link" onClick={() => setRanked(!isRanked)}>
@@ -163,7 +174,7 @@ export function Matrix({ review, link, lang, height = 420, outlined = '' }: Matr
       </div>
     </div>
   );
-}
+});
 
 interface RowProps {
   readonly sheet: Sheet;
@@ -182,11 +193,9 @@ function Outcome({ sheet, row, lang }: RowProps) {
   const otherwise = row.wasAsked ? words.onlyOne : words.wouldFit;
   return (
     <>
-      {fragmentsOf(sheet.wording).map(
-        (one, i) =>
-          one.of === 'filter' &&
-          counts(one, row.name) && <i key={one.reason} data-letter={letterOf(i)} />,
-      )}
+      {row.countedBy.map((i) => (
+        <i key={i} data-letter={letterOf(i)} />
+      ))}
       <span className="ng-said">
         {refusal === undefined ? otherwise : sayRefusal(refusal, lang)}
       </span>

@@ -2,6 +2,7 @@ import { type D3DragEvent, drag } from 'd3-drag';
 import { select } from 'd3-selection';
 import {
   type KeyboardEvent,
+  memo,
   type RefObject,
   useEffect,
   useId,
@@ -13,7 +14,7 @@ import {
 import type { Lang } from '../../../store/view';
 import type { Box, Extent, Floor } from '../nodeViews';
 import { printAmount, sayRefusal } from '../refusalWords';
-import { itemAt } from '../sheet';
+import { itemAt, namesOf } from '../sheet';
 import { boardTexts, podName } from './boardTexts';
 import { bringIntoView, moved, useLetters } from './NodeGrid';
 import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';
@@ -33,7 +34,7 @@ const GUTTER = 12;
 const REACH = 3;
 
 /** "Why not here?": a pod is carried to a node, by pointer or by arrows, and all filters answer. */
-export function Packing({ floor, lang, height, onChoose }: PackingProps) {
+export const Packing = memo(function Packing({ floor, lang, height, onChoose }: PackingProps) {
   const words = boardTexts[lang];
   const id = useId();
   const { ruler, em, width } = useLetters();
@@ -42,7 +43,7 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
   const handle = useRef<HTMLButtonElement>(null);
   const [picked, pick] = useState('');
   const [scrolled, setScrolled] = useState(0);
-  const { names } = floor;
+  const count = floor.boxes.ends.length;
   const { columns, isDense } = plan;
   const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
   const rows = isDense
@@ -56,12 +57,12 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
       }),
     [floor, plan, first, rows],
   );
-  const active = names.indexOf(picked);
+  const active = picked === '' ? -1 : namesOf(floor).indexOf(picked);
 
   function pickAt({ x, y }: Point): void {
     if (x < 0 || x >= columns * plan.width || y < 0 || y > height) return;
     const row = Math.floor((y + (list.current?.scrollTop ?? 0)) / plan.height);
-    pick(names[row * columns + Math.floor(x / plan.width)] ?? '');
+    pick(namesOf(floor)[row * columns + Math.floor(x / plan.width)] ?? '');
   }
   const carried = useCarrying(list, handle, {
     take({ x, y }) {
@@ -79,7 +80,11 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
     const to = moved(event, from, { rows: plan.rows, columns, page });
     if (to === null && (event.key !== 'Escape' || from === null)) return;
     event.preventDefault();
-    pick(to === null ? '' : (names[to.row * columns + to.column] ?? names.at(-1) ?? ''));
+    pick(
+      to === null
+        ? ''
+        : (namesOf(floor)[to.row * columns + to.column] ?? namesOf(floor).at(-1) ?? ''),
+    );
     bringIntoView(list.current, to?.row ?? -1, plan.height, page);
   }
 
@@ -88,7 +93,7 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
   const box = itemAt(floor.boxes, active);
   const size = { width: columns * plan.width, height: rows * plan.height };
   // The twin of a canvas has the node that is picked and its neighbours, and says how many there are in all.
-  const told = isDense ? between(active - 2, active + 3) : between(0, names.length);
+  const told = isDense ? between(active - 2, active + 3) : between(0, count);
   return (
     <div className="verdicts">
       {ruler}
@@ -101,7 +106,7 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
         >
           {podName(floor.tile[0])}: {printExtent(floor.tile[1])}
         </button>
-        <span>{words.feasibleOf(floor.feasible, names.length)}</span>
+        <span>{words.feasibleOf(floor.feasible, count)}</span>
       </div>
       <p className="ng-why board-answer" aria-live="polite">
         {box === undefined ? words.carry : <Answer floor={floor} box={box} lang={lang} />}
@@ -142,7 +147,7 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
                   role="option"
                   aria-selected={i === active}
                   aria-posinset={i + 1}
-                  aria-setsize={names.length}
+                  aria-setsize={count}
                   aria-label={`${one.name}: ${verdict(one)}`}
                   data-node={one.name}
                   style={placeOf(plan, i)}
@@ -172,7 +177,7 @@ export function Packing({ floor, lang, height, onChoose }: PackingProps) {
       </p>
     </div>
   );
-}
+});
 
 function Answer({
   floor,

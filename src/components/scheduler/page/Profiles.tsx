@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import type { Lang } from '../../../store/view';
 import type { Comparison } from '../nodeViews';
 import { sayRefusal } from '../refusalWords';
@@ -17,7 +17,12 @@ interface ProfilesProps {
 }
 
 /** The same pod and the same nodes under two profiles. */
-export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
+export const Profiles = memo(function Profiles({
+  comparison,
+  lang,
+  height,
+  onSides,
+}: ProfilesProps) {
   const { choices, sides, rows, longest } = comparison;
   const words = { ...matrixTexts[lang], ...boardTexts[lang] };
   const { ruler, em, isNarrow } = useLetters();
@@ -109,4 +114,4 @@ export function Profiles({ comparison, lang, height, onSides }: ProfilesProps) {
       </div>
     </div>
   );
-}
+});

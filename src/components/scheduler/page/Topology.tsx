@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import type { Lang } from '../../../store/view';
 import type { Branch, Tree } from '../nodeViews';
 import { sayRefusal, shortKey } from '../refusalWords';
@@ -18,7 +18,13 @@ interface TopologyProps {
 const COUNTABLE = 24;
 
 /** Zone → rack → node, with the pods that a constraint counts and the line that maxSkew draws. */
-export function Topology({ tree, lang, height, onConstraint, onToggle }: TopologyProps) {
+export const Topology = memo(function Topology({
+  tree,
+  lang,
+  height,
+  onConstraint,
+  onToggle,
+}: TopologyProps) {
   const words = boardTexts[lang];
   const { ruler, em, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);
@@ -134,4 +140,4 @@ export function Topology({ tree, lang, height, onConstraint, onToggle }: Topolog
       </p>
     </div>
   );
-}
+});

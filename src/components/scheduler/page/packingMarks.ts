@@ -23,14 +23,14 @@ export interface Plan {
   readonly below: number;
 }
 
-export function planOf({ names, pods }: Floor, room: number, em: number): Plan {
-  const isDense = names.length * MARKS_OF_A_NODE + pods > SVG_MARKS;
-  const isFew = names.length * 18 * em <= room;
+export function planOf({ boxes: { ends }, pods }: Floor, room: number, em: number): Plan {
+  const isDense = ends.length * MARKS_OF_A_NODE + pods > SVG_MARKS;
+  const isFew = ends.length * 18 * em <= room;
   const columns = Math.max(1, Math.floor(room / (em * (isDense ? 4.5 : isFew ? 18 : 12))));
   return {
     isDense,
     columns,
-    rows: Math.ceil(names.length / columns),
+    rows: Math.ceil(ends.length / columns),
     width: Math.floor(room / columns),
     height: Math.round(em * (isDense ? 4 : isFew ? 19 : 13.5)),
     above: 2,

@@ -25,6 +25,7 @@ import { endSeries, FAILED, hearTold, tell } from './eventSeries';
 import { dropNode, dropPod, LISTED, NO_NODES, placePod, putNode, restore } from './nodeCache';
 import { isResponsible } from './plugins';
 import { clockOf, happen, nodeOf, type SchedulerTurn, set } from './schedulerTurn';
+import { hearVictim } from './schedulingFailure';
 import {
   addPod,
   flushQueue,
@@ -34,7 +35,6 @@ import {
   removePod,
   updatePod,
 } from './schedulingQueue';
-import { hearVictim } from './victims';
 
 /** kube-scheduler: it watches for pods without a node and writes one on each. */
 export const schedulerProcess: Component<SchedulerState> = {
