@@ -10,48 +10,53 @@ import { type Orrery, OrreryContext, useOrreryState } from '../../src/ui/orrery'
 /** The page of `npm run bench -- board`: the panel as it ships, before a worker that has more nodes than a run may. */
 
 const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-/** The worker answers in the order in which it is asked. */
-const waiting: ((answer: unknown) => void)[] = [];
-let last: Promise<unknown> | undefined;
-let onView = () => {};
-worker.onmessage = ({ data }) => waiting.shift()?.(data);
-
 /** Time for an answer to be laid out and painted. */
 const drawn = () => new Promise((resolve) => setTimeout(resolve, 60));
 
-async function query(name: string, ask: unknown): Promise<unknown> {
-  const isView = name !== 'schedulingBoard' && name !== 'change';
-  if (isView) {
-    // The other question of this change goes first.
-    await Promise.resolve();
-    await last;
-    await drawn();
-    await new Promise(requestAnimationFrame);
-  }
+function post(name: string, ask: unknown): Promise<unknown> {
   worker.postMessage({ name, ask });
-  last = new Promise((resolve) => waiting.push(resolve));
-  const answer = await last;
-  if (isView) onView();
-  return answer;
+  return new Promise((resolve) => {
+    worker.onmessage = ({ data }) => resolve(data);
+  });
+}
+
+let frames = 0;
+let turn: Promise<unknown> = Promise.resolve();
+
+/** Each piece of work begins with an animation frame, and no other is asked for: a trace sums up all that follows. */
+function inAFrame(work: () => unknown): Promise<unknown> {
+  frames += 1;
+  const done = turn.then(() => new Promise(requestAnimationFrame)).then(work);
+  turn = done.then(drawn);
+  return done;
+}
+
+const query = (name: string, ask: unknown) => inAFrame(() => post(name, ask));
+
+async function atRest(): Promise<void> {
+  for (let seen = -1; seen < frames; await turn) seen = frames;
 }
 
 const store = createOrreryStore({ lang: 'en' });
 // A run that stands still asks at once; one that plays, four times a second.
 store.setState({ playback: { state: 'paused' } });
 
-/** Each of a change's two answers is asked for in an animation frame, and no other is: a trace sums up what follows. */
-async function change(share: number, times: number): Promise<void> {
+/** Says how many frames each change has had. */
+async function change(share: number, times: number): Promise<number[]> {
+  const counts = [];
+  await atRest();
   for (let i = 0; i < times; i += 1) {
-    await query('change', share);
-    await new Promise(requestAnimationFrame);
-    await new Promise<void>((resolve) => {
-      onView = resolve;
+    await post('change', share);
+    frames = 0;
+    await inAFrame(() =>
       store.setState(({ instant }) => ({
         instant: { ...instant, step: instant.step + 1, at: instant.at + 100_000 },
-      }));
-    });
-    await drawn();
+      })),
+    );
+    await atRest();
+    counts.push(frames);
   }
+  return counts;
 }
 Object.assign(window, { change });
 

@@ -1,4 +1,4 @@
-import { range, sum } from 'd3-array';
+import { sum } from 'd3-array';
 import { traceFrames, withStand } from './browser';
 import { type Figures, quantile, rounded } from './measure';
 import { machineSpeed } from './raft';
@@ -8,9 +8,9 @@ const WARM_UP = 6;
 const CHANGES = 20;
 
 /**
- * Processor time of the main thread among 5,000 nodes and 30,000 pods. A change brings two answers from the worker,
+ * Processor time of the main thread among 5,000 nodes and 30,000 pods. A change brings several answers from the worker,
  * frames apart: head and queue, then the open view. Receiving one, React, D3, layout, paint and garbage count as one
- * frame, and the heavier of the two is reported. Targets: 8 ms where 1 % of the pods change, 33 ms where every node and
+ * frame, and the heaviest of each change is reported. Targets: 8 ms where 1 % of the pods change, 33 ms where every node and
  * pod is another one.
  *
  * A scenario has at most 500 nodes, so the board stands alone here (`scripts/boardBench`), without the frames of a run.
@@ -21,7 +21,8 @@ export function benchBoard({ names }: { readonly names: readonly string[] }): Pr
       const figures = { ...(await machineSpeed()) };
       const page = await stand.open(stand.address);
       page.setDefaultTimeout(120_000);
-      const change = (share: number, times: number) => page.evaluate(`change(${share}, ${times})`);
+      const change = (share: number, times: number) =>
+        page.evaluate<number[]>(`change(${share}, ${times})`);
       await page.waitForSelector('[aria-rowcount="5001"] [data-node]');
       for (const tab of names.length === 0 ? TABS : names) {
         await page.getByRole('button', { name: tab }).click();
@@ -30,20 +31,24 @@ export function benchBoard({ names }: { readonly names: readonly string[] }): Pr
         await change(1, WARM_UP);
         // A trace ends within its last frame. Half of the small changes happen in each of the two clusters.
         const traced = async (share: number, times: number) => {
-          const frames = await traceFrames(stand, page, () => change(share, times + 1));
-          if (frames.length !== 2 * times + 1) throw new Error('a change did not have two frames');
-          return range(times).map((i) => frames.slice(2 * i, 2 * i + 2).map(({ cpu }) => cpu));
+          let counts: number[] = [];
+          const frames = await traceFrames(stand, page, async () => {
+            counts = await change(share, times + 1);
+          });
+          if (frames.length !== sum(counts) - 1)
+            throw new Error(`${sum(counts)} frames were traced as ${frames.length + 1}`);
+          return counts.slice(0, -1).map((count) => frames.splice(0, count).map(({ cpu }) => cpu));
         };
         const some = await traced(0.01, CHANGES / 2);
         const full = await traced(1, CHANGES);
         some.push(...(await traced(0.01, CHANGES / 2)));
         for (const [what, frames] of Object.entries({ '1 %': some, full })) {
-          const millis = frames.map((both) => Math.max(...both));
+          const millis = frames.map((all) => Math.max(...all));
           figures[`${tab}, ${what}: median ms`] = rounded(quantile(millis, 0.5));
           figures[`${tab}, ${what}: p95 ms`] = rounded(quantile(millis, 0.95));
-          figures[`${tab}, ${what}: both frames ms`] = rounded(
+          figures[`${tab}, ${what}: all frames ms`] = rounded(
             quantile(
-              frames.map((both) => sum(both)),
+              frames.map((all) => sum(all)),
               0.5,
             ),
           );

@@ -48,7 +48,12 @@ export async function withStand<T>(
         logLevel: 'warn',
         build: { outDir, emptyOutDir: true },
         configLoader: 'runner',
-        ...(root !== undefined && { root, configFile: false, worker: { format: 'es' } }),
+        ...(root !== undefined && {
+          root,
+          configFile: false,
+          logLevel: 'error',
+          worker: { format: 'es' },
+        }),
       });
     const server = await host(dist ?? outDir, line);
     const asRoot = process.getuid?.() === 0;

@@ -15,7 +15,7 @@ import { isResponsible, profileFor } from './sim/plugins';
 import { flushedAt } from './sim/schedulingQueue';
 import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
 
-/** What the board asks of a run. Pods go by their keys, `default/web`; no answer grows with their number. */
+/** What the board asks of a run. Pods go by their keys, `default/web`. */
 
 export interface Board {
   /** The one that was asked for if it exists, else one that was refused, else the last that was placed; null = none. */
