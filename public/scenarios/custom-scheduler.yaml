@@ -142,6 +142,7 @@ lesson:
     clauses:
       - en: "It waits, and no event says why."
         ko: "기다리는데 이유를 알리는 이벤트가 없어요."
+        when: { moment: third, plus: 100ms }
       - en: "Here the silence is the clue."
         ko: "여기서는 침묵이 단서예요."
         when: { moment: minute }

@@ -106,6 +106,7 @@ lesson:
     answers: true
     show: [nodes, waiting, pods, rules, zones, free, talk]
     fly: [{ type: PodQuestion }, { type: PodAnswer }]
+    lasts: 4500ms
     facts: { far: { field: millis, of: far } }
     clauses:
       - en: "In zone a, where more is free."

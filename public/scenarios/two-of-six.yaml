@@ -149,6 +149,7 @@ lesson:
   - stop: { moment: six }
     answers: true
     show: [nodes, waiting, pods, spread, counts, taints]
+    lasts: 3s
     clauses:
       - en: "Closed nodes no longer count."
         ko: "닫힌 노드를 세지 않아요."

@@ -125,8 +125,8 @@ export default function LessonCard({ selection, stage, size }: Props) {
           </p>
         )}
         <p className="ways">
-          {/* A line or an empty place has no inside. */}
-          {selection.includes('/') && (
+          {/* A line, a zone or an empty place has no inside. */}
+          {selection.includes('/') && !selection.startsWith('zone/') && (
             <button type="button" className="link" onClick={() => moves.explore(selection)}>
               {words.inside(selection.startsWith('event/') ? '' : name)}
             </button>

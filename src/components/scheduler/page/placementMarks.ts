@@ -81,7 +81,7 @@ export function blend(from: readonly Mark[], to: readonly Mark[], share: number)
         : [];
     if (old === undefined) return { ...mark, opacity: within(mark.span ?? [HANDOVER, 1]) };
     const isThere = share >= (mark.span?.[0] ?? 1);
-    return { ...(isThere ? mark : old), ...along([old, mark], share) };
+    return moved(isThere ? mark : old, along([old, mark], share));
   });
   const staying = new Set(to.map(({ key }) => key));
   const going = from.filter(({ key, via }) => !staying.has(key) && via === undefined);
@@ -90,6 +90,15 @@ export function blend(from: readonly Mark[], to: readonly Mark[], share: number)
     opacity: 1 - within([0, mark.layer === 'pods' ? 1 : HANDOVER]),
   }));
   return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
+}
+
+/** What stands in its middle stays there while it grows. */
+function moved(mark: Mark, to: Area): Mark {
+  const [x, y] = [(to.width - mark.width) / 2, (to.height - mark.height) / 2];
+  const words = mark.words?.map((word) =>
+    word.look.includes('middle') ? { ...word, x: word.x + x, y: word.y + y } : word,
+  );
+  return { ...mark, ...to, ...(words && { words }) };
 }
 
 /** It slows down at each place. */

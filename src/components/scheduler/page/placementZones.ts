@@ -44,7 +44,10 @@ export function podAt(stage: Stage, one: StagedPod, area: Area): Mark {
     key: metadata.uid,
     look: `tenant${one.isNew ? ' fresh' : ''}${isDark || metadata.deletionTimestamp ? ' ending' : ''}`,
     layer: isWaiting(one) ? 'waiting' : 'pods',
-    is: { entity: one.id, label: isDark ? `${said} ${zoneTexts[stage.lang].unnoticed}` : said },
+    // Asked about the pod itself, the cluster would say that all is well.
+    is: isDark
+      ? { entity: `dark-${metadata.name}`, label: `${said} ${zoneTexts[stage.lang].unnoticed}` }
+      : { entity: one.id, label: said },
     words: centred(stage, namesOf(one).slice(-1), area),
   };
 }
@@ -154,7 +157,8 @@ export function spreadOut(stage: Stage): Arrangement {
   const copies = Array.from({ length: Math.max(replicas, pods.length) }, (_, i): Mark => {
     const one = pods[i];
     const pile = piles.find((each) => one !== undefined && each.pods.includes(one));
-    const turn = i - pods.filter((each) => !isWaiting(each)).length;
+    // The first to leave stands last, so that nobody has to move up.
+    const turn = Math.max(replicas, pods.length) - 1 - i;
     const area = (one && pile?.slot(pile.pods.indexOf(one))) ?? {
       x: lobby.x + (turn % columns) * stride,
       y: lobby.y + (isNarrow ? 56 : 112) + Math.floor(turn / columns) * (height + SEAM),
@@ -486,8 +490,7 @@ function pointOn(legs: readonly Area[], share: number): Point {
 export const zoneTexts = {
   en: {
     zone: (name: string) => `zone ${name}`,
-    holds: (name: string, nodes: string) =>
-      `Zone ${name} has ${nodes}. Its machines can fail together.`,
+    holds: (name: string, nodes: string) => `Zone ${name} has ${nodes}.`,
     off: 'off',
     unnoticed: 'The power is gone. It takes the control plane most of a minute to notice.',
     wanted: 'The Deployment wants this pod. It is about to be created.',
@@ -514,7 +517,7 @@ export const zoneTexts = {
   },
   ko: {
     zone: (name: string) => `존 ${name}`,
-    holds: (name: string, nodes: string) => `존 ${name}의 노드: ${nodes}. 함께 고장 날 수 있어요.`,
+    holds: (name: string, nodes: string) => `존 ${name}의 노드: ${nodes}.`,
     off: '꺼짐',
     unnoticed: '전원이 나갔어요. 컨트롤 플레인이 알아채는 데는 1분 가까이 걸려요.',
     wanted: '디플로이먼트가 원하는 파드예요. 곧 만들어져요.',
