@@ -211,7 +211,7 @@ function transitionsOf({ shape, holds: says, hand }: Actor, active: string | nul
       guard: guard === null ? null : { name: guard, holds },
       enabled,
       fireable: brings === 'fire',
-      ...((brings === 'clock' || brings === 'start') && { needs: brings }),
+      ...((brings === 'clock' || brings === 'start' || brings === 'work') && { needs: brings }),
     };
   });
 }

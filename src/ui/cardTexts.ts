@@ -14,7 +14,7 @@ interface InspectorTexts {
   readonly fire: string;
   readonly fireEvent: (event: string, target: string) => string;
   /** What brings a transition that cannot be fired. */
-  readonly comesWith: Readonly<Record<'message' | 'clock' | 'start', string>>;
+  readonly comesWith: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
   readonly forks: string;
   readonly causes: string;
   readonly noCauses: string;
@@ -35,6 +35,7 @@ const en: InspectorTexts = {
   fire: 'Fire',
   fireEvent: (event, target) => `Fire ${event}, to ${target}`,
   comesWith: {
+    work: 'comes of its own work',
     message: 'comes with a message',
     clock: 'comes when its time is up',
     start: 'comes when the process starts',
@@ -64,6 +65,7 @@ const ko: InspectorTexts = {
   fire: '일으키기',
   fireEvent: (event, target) => `${event} 일으키기, ${target} 상태로`,
   comesWith: {
+    work: '하던 일의 결과로 와요',
     message: '메시지와 함께 와요',
     clock: '때가 되면 와요',
     start: '프로세스가 시작할 때 와요',
