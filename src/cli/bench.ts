@@ -29,12 +29,14 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
     ...(await (await import('./bench/branches')).benchBranches()),
   }),
   cluster: benchCluster,
+  scheduler: async () => (await import('./bench/scheduler')).benchScheduler(),
   cap: benchCap,
   etcd: benchEtcd,
   link: benchLink,
   checker: benchChecker,
   // Loaded for itself: the others need neither Vite nor a browser.
   frames: async () => (await import('./bench/frames')).benchFrames(),
+  board: async (asked) => (await import('./bench/board')).benchBoard(asked),
   open: async (asked) => (await import('./bench/open')).benchOpen(asked),
 };
 

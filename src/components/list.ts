@@ -118,7 +118,7 @@ type Answering = Awaited<ReturnType<NonNullable<(typeof LINES)[number]['answers'
 type QuestionsIn<T> = T extends unknown
   ? {
       [Q in keyof T]: T[Q] extends (moment: Moment, ask: infer A) => infer R
-        ? { readonly name: Q; readonly ask: A; readonly answer: R }
+        ? { readonly name: Q; readonly ask: A; readonly answer: Awaited<R> }
         : never;
     }[keyof T]
   : never;
@@ -140,11 +140,12 @@ function isKubernetes({ kube }: ClusterSpec): boolean {
   return kube !== null;
 }
 
-/** Fetches the components of a run. */
-export async function partsOf(cluster: ClusterSpec): Promise<Parts> {
+/** Fetches the components of a run; `written` = all that may be done in it, its settings included. */
+export async function partsOf(cluster: ClusterSpec, written: object = cluster): Promise<Parts> {
   const parts = await Promise.all(
     COMPONENTS.filter(({ isIn }) => isIn(cluster)).map(({ part }) => part()),
   );
+  await Promise.all(parts.map((part) => part.prepare?.(written)));
   return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
 }
 

@@ -1,7 +1,7 @@
 import { COMPONENTS, fetchAnswers } from '../components/list';
 import { InProcessPlayer } from './inProcess';
 import type { Queries, QueryName } from './types';
-import { lean, type Reply, type Request, Sender, type WireOpened } from './wire';
+import { handedOver, lean, type Reply, type Request, Sender, type WireOpened } from './wire';
 
 /** The worker's side: the reference player behind messages. */
 const player = new InProcessPlayer();
@@ -47,12 +47,16 @@ async function answer(request: Request): Promise<unknown> {
 }
 
 function reply(message: Reply): void {
-  postMessage(message);
+  postMessage(message, { transfer: 'answer' in message ? handedOver(message.answer) : [] });
 }
 
 /** Fetches what other runs than this one need, so that they can be played without a network. */
 async function fetchAhead(): Promise<void> {
-  await Promise.allSettled([...COMPONENTS.map(({ part }) => part()), fetchInquiries()]);
+  await Promise.allSettled([
+    ...COMPONENTS.map(({ part }) => part()),
+    fetchInquiries(),
+    import('../components/scheduler/board'),
+  ]);
 }
 
 async function fetchInquiries(): Promise<void> {

@@ -27,7 +27,15 @@ const OPEN: Line = { bytesPerSecond: Number.POSITIVE_INFINITY, latency: 0 };
  */
 export async function withStand<T>(
   work: (stand: Stand) => Promise<T>,
-  { line = OPEN, dist }: { readonly line?: Line; readonly dist?: string } = {},
+  {
+    line = OPEN,
+    dist,
+    root,
+  }: {
+    /** Of another page than the app. */ readonly root?: string;
+    readonly line?: Line;
+    readonly dist?: string;
+  } = {},
 ): Promise<T> {
   const executablePath = chromium({ mayInstall: true });
   if (executablePath === null)
@@ -40,6 +48,7 @@ export async function withStand<T>(
         logLevel: 'warn',
         build: { outDir, emptyOutDir: true },
         configLoader: 'runner',
+        ...(root !== undefined && { root, configFile: false, worker: { format: 'es' } }),
       });
     const server = await host(dist ?? outDir, line);
     const asRoot = process.getuid?.() === 0;
@@ -85,7 +94,7 @@ export interface FrameWork {
 }
 
 /**
- * What the page's main thread works between successive animation frames during `millis` of wall time.
+ * What the page's main thread works between successive animation frames for so many milliseconds, or during some work.
  *
  * Read from a trace: every task that the thread runs is an event with its duration. A frame begins with the
  * task in which animation callbacks run (style, layout and paint of that frame belong to the same task) and
@@ -95,10 +104,10 @@ export interface FrameWork {
 export async function traceFrames(
   { browser }: Stand,
   page: Page,
-  millis: number,
+  during: number | (() => Promise<unknown>),
 ): Promise<FrameWork[]> {
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline'] });
-  await page.waitForTimeout(millis);
+  await (typeof during === 'number' ? page.waitForTimeout(during) : during());
   const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: Traced[] };
   return framesOf(trace.traceEvents);
 }

@@ -10,10 +10,10 @@ import { lastNoted, lastTransition } from '../noted';
 import { DEFAULT_SCHEDULER } from './configuration';
 import { placementAt } from './placement';
 import { distinctRefusals, sayRefusal } from './refusalWords';
-import { reviewOf } from './review';
-import { schedulingChart } from './sim/cycleCharts';
-import { isResponsible, profileFor } from './sim/plugins';
-import type { Attempt, NodeScore, PluginRefusal, Review, SchedulerState } from './types';
+import { reviewAt, schedulersIn } from './review';
+import { schedulingChart } from './sim/cycle';
+import { isResponsible } from './sim/plugins';
+import type { Attempt, NodeScore, PluginRefusal, Review } from './types';
 
 /** Why a pod is where it is, or why it is nowhere yet. */
 type Sentence =
@@ -21,6 +21,7 @@ type Sentence =
   | 'podDrawn'
   | 'podOnlyNode'
   | 'podNowhere'
+  | 'podUnscored'
   | 'podPreempts'
   | 'podRejected'
   | 'podBound'
@@ -49,6 +50,11 @@ export const answers = {
       );
       return ends.length === 0 ? null : reviewAt(history, Math.max(...ends));
     },
+    schedulingBoard: ofBoard(({ board }) => board),
+    schedulingSheet: ofBoard(({ sheet }) => sheet),
+    schedulingFloor: ofBoard(({ floor }) => floor),
+    schedulingTree: ofBoard(({ tree }) => tree),
+    schedulingComparison: ofBoard(({ comparison }) => comparison),
   },
   explain({ history, world, step }, selection) {
     const key = keyIn(selection);
@@ -79,6 +85,11 @@ export const answers = {
 /** By the events that they ended in: every instant of a lesson shows them again, and each costs a way back in time. */
 const reviews = new WeakMap<Past, Map<number, Review | null>>();
 
+/** No lesson waits for what only the board asks. */
+function ofBoard<A, R>(pick: (all: typeof import('./board')) => (moment: Moment, ask: A) => R) {
+  return async (moment: Moment, ask: A) => pick(await import('./board'))(moment, ask);
+}
+
 /** `default/web` of `pod/default/web`. */
 function keyIn(selection: string): string | null {
   return /^pod\/([^/]+\/[^/]+)$/.exec(selection)?.[1] ?? null;
@@ -98,16 +109,9 @@ function schedulingActor({ history, world, step }: Moment, address: string): Act
     context: chart.context,
     holds: (guard) => schedulingChart.holds(guard, chart),
     isRunning: state.status === 'running',
-    hand: {},
+    hand: Object.fromEntries(schedulingChart.machine.events.map((type) => [type, 'work'])),
     last: () => lastTransition(history, step, name),
   };
-}
-
-function schedulersIn({ entities }: ClusterWorld): SchedulerState[] {
-  const found: SchedulerState[] = [];
-  for (const [id, { state }] of entities)
-    if (id.startsWith('scheduler/')) found.push(state as SchedulerState); // only they are founded so
-  return found;
 }
 
 /** What a scheduler has found out about a pod, as far as it still knows. */
@@ -152,19 +156,6 @@ function decisionOf(
   return events.length === 0 ? null : Math.max(...events);
 }
 
-/** The search that ended in `event`, on what it knew. */
-function reviewAt(history: Past, event: number): Review | null {
-  const to = history.event(event)?.to;
-  const state = schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
-  if (state?.cycle == null) return null;
-  const { queued, snapshot } = state.cycle;
-  const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
-  return {
-    ...reviewOf(profileFor(state, queued.pod), queued.pod, snapshot),
-    node: String(drawn ?? ''),
-  };
-}
-
 function explainPod(history: Past, world: ClusterWorld, step: number, key: string): Why | null {
   const stored = storedObjects(newestStore(membersIn(world)));
   const pod = stored.find((one): one is Pod => one.kind === 'Pod' && keyOfPod(one as Pod) === key);
@@ -180,7 +171,8 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
   if (responsible.length === 0)
     return explanation('podOfNobody', { ...values, scheduler: schedulerName });
   const working = responsible.find((one) => one.status === 'running' && isLeading(one));
-  if (working === undefined) return explanation('noScheduler', values);
+  if (working === undefined)
+    return explanation('noScheduler', { ...values, scheduler: schedulerName });
   const { cycle, bindings, queue } = working;
   const binding = bindings.get(key);
   if (binding !== undefined)
@@ -189,7 +181,11 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
       node: binding.node,
     });
   if (cycle !== null && keyOfPod(cycle.queued.pod) === key)
-    return explanation('podSought', values, String(cycle.chart.value));
+    return explanation(
+      'podSought',
+      { ...values, scheduler: schedulerName },
+      String(cycle.chart.value),
+    );
   const queued = queue.pods.get(key);
   if (queued?.gate != null) return explanation('podGated', values, queued.gate.reasons.join(', '));
   if (queued?.last != null) {
@@ -206,7 +202,7 @@ function explainPod(history: Past, world: ClusterWorld, step: number, key: strin
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return condition?.reason === 'SchedulerError'
     ? explanation('podRejected', values, condition.message)
-    : explanation('podQueued', values);
+    : explanation('podQueued', { ...values, scheduler: schedulerName });
 }
 
 /** What a search has decided, and what spoke for and against each node. */
@@ -227,6 +223,7 @@ function explainAttempt(
         .map((one) => ofRefusal('failsNext', refusal.node, one, null)),
     ]),
   ];
+  if (node === '' && feasible.length > 0) return explanation('podUnscored', values, message);
   if (node === '') return explanation('podNowhere', { ...values, nodes }, message, reasons);
   const place = { ...values, node, nodes };
   if (feasible.length === 1) return explanation('podOnlyNode', place, '', reasons);

@@ -1,9 +1,10 @@
-import type { NodeReview, Review } from './types';
+import type { Fragment, NodeReview, Review, Wording } from './types';
 
 /** A review as the matrix reads it: ranked, compared with the attempt before, and light to send. */
-export interface Sheet extends Omit<Review, 'nodes'> {
+export interface Sheet extends Omit<Review, 'nodes' | 'wording'> {
+  readonly wording: readonly (string | (Omit<Fragment, 'nodes'> & Named))[];
   /** The winner, the other feasible ones by their totals, then whoever got furthest. */
-  readonly names: readonly string[];
+  readonly names: string;
   /** In the order of `names`. */
   readonly rows: Shelf<Row>;
   /** Places in `names`, in the order in which the scheduler keeps its nodes. */
@@ -20,6 +21,8 @@ export interface Sheet extends Omit<Review, 'nodes'> {
 
 export interface Row extends Omit<NodeReview, 'labels'> {
   readonly zone: string;
+  /** Which fragments of the message's first half count it. */
+  readonly countedBy: readonly number[];
   /** Filters that said the opposite in the attempt before. */
   readonly turned: readonly string[];
 }
@@ -31,17 +34,26 @@ export function sheetOf({ nodes, ...review }: Review, before: Review | null = nu
   const plugins = review.filters.map(({ plugin }) => plugin);
   const refuses = ({ refusals }: Pick<Row, 'refusals'>, plugin: string) =>
     refusals.some((one) => one.plugin === plugin);
+  const counted = review.wording.flatMap((piece) =>
+    typeof piece !== 'string' && piece.of === 'filter' ? [new Set(piece.nodes)] : [],
+  );
   const rows = ranked({ ...review, nodes }).map(({ labels, ...node }): Row => {
     const was = earlier.get(node.name);
     const turned = was ? plugins.filter((one) => refuses(was, one) !== refuses(node, one)) : [];
-    return { ...node, zone: labels[ZONE] ?? '', turned };
+    const countedBy = counted.flatMap((names, i) => (names.has(node.name) ? i : []));
+    return { ...node, countedBy, zone: labels[ZONE] ?? '', turned };
   });
   const places = new Map(rows.map(({ name }, i) => [name, i]));
   const count = (holds: (row: Row) => boolean) => rows.filter(holds).length;
   const stayed = count(({ name }) => earlier.has(name));
   return {
     ...review,
-    names: [...places.keys()],
+    wording: review.wording.map((piece) => {
+      if (typeof piece === 'string') return piece;
+      const { nodes: names, ...rest } = piece;
+      return { ...rest, names: names.join('\n') };
+    }),
+    names: [...places.keys()].join('\n'),
     rows: shelve(rows),
     order: Uint32Array.from(nodes, ({ name }) => places.get(name) ?? 0),
     asked: count(({ wasAsked }) => wasAsked),
@@ -86,24 +98,57 @@ export function verdictOf({ filters, refused }: Sheet, row: Row, column: number)
 
 /**
  * A long list on its way from the worker. The page would spend several frames on rebuilding thousands of objects of
- * which it shows twenty; one text is only copied, and read where somebody looks.
+ * which it shows twenty; bytes are handed over for nothing, and read where somebody looks.
  */
 export interface Shelf<T> {
-  readonly text: string;
-  /** Where in the text each item ends. */
+  /** JSON of one item after the other. */
+  readonly bytes: ArrayBuffer;
+  /** Where each item ends. */
   readonly ends: Uint32Array;
   /** Never there: it keeps the type. */
   readonly item?: T;
 }
 
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
+
 export function shelve<T>(items: readonly T[]): Shelf<T> {
-  const texts = items.map((item) => JSON.stringify(item));
-  const ends = new Uint32Array(texts.length);
-  for (const [i, { length }] of texts.entries()) ends[i] = (ends[i - 1] ?? 0) + length;
-  return { text: texts.join(''), ends };
+  // JSON has no line break of its own.
+  const bytes = encoder.encode(items.map((item) => `${JSON.stringify(item)}\n`).join(''));
+  const ends = new Uint32Array(items.length);
+  for (const i of ends.keys()) ends[i] = bytes.indexOf(10, ends[i - 1] ?? 0) + 1;
+  return { bytes: bytes.buffer, ends };
 }
 
-export function itemAt<T>({ text, ends }: Shelf<T>, index: number): T | undefined {
-  const end = ends[index];
-  return end === undefined ? undefined : JSON.parse(text.slice(ends[index - 1] ?? 0, end));
+export function itemAt<T>({ bytes, ends }: Shelf<T>, index: number): T | undefined {
+  const [start = 0, end] = [ends[index - 1], ends[index]];
+  return end === undefined
+    ? undefined
+    : JSON.parse(decoder.decode(new Uint8Array(bytes, start, end - start)));
+}
+
+/** Names of nodes travel as one text, for the same reason, and are parted when somebody points at one. */
+export interface Named {
+  readonly names: string;
+}
+
+const parted = new WeakMap<Named, readonly string[]>();
+
+export function namesOf(named: Named): readonly string[] {
+  const names = parted.get(named) ?? named.names.split('\n');
+  parted.set(named, names);
+  return names;
+}
+
+export function wordingOf(pieces: Sheet['wording']): Wording {
+  return pieces.map((piece) =>
+    typeof piece === 'string'
+      ? piece
+      : {
+          ...piece,
+          get nodes() {
+            return namesOf(piece);
+          },
+        },
+  );
 }

@@ -1,4 +1,4 @@
-import { waysOf } from '../../../kernel/machine';
+import { type Chart, chart, setup, waysOf } from '../../../kernel/machine';
 import type { Body } from '../../../kernel/types';
 import { keyOf, pathOf } from '../../../kube/api';
 import { type Answer, call } from '../../../kube/client/apiClient';
@@ -6,7 +6,6 @@ import { cachedOne } from '../../../kube/client/informer';
 import { note, wake } from '../../../kube/daemon';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { Binding, QueuedPod, Reserved, SchedulerState, Snapshot } from '../types';
-import { type BindingEvent, bindingChart } from './cycleCharts';
 import { SCHEDULED, tell } from './eventSeries';
 import { assume, dropPod, placePod, resourceOf, restore, snapshotOf } from './nodeCache';
 import { profileFor } from './plugins';
@@ -28,6 +27,23 @@ interface Purpose extends Body {
 
 /** volumebinding/binder.go, BindPodVolumes. */
 const POLL = 1_000_000;
+
+type BindingEvent = { readonly type: 'PREPARED' | 'BOUND' | 'REJECTED' };
+
+const bindingChart: Chart<unknown, BindingEvent> = chart(
+  setup({ types: { context: {}, events: {} as BindingEvent } }).createMachine({
+    id: 'binding',
+    context: {},
+    initial: 'PreBind',
+    states: {
+      PreBind: { on: { PREPARED: 'Bind', REJECTED: 'Unreserve' } },
+      Bind: { on: { BOUND: 'PostBind', REJECTED: 'Unreserve' } },
+      PostBind: { type: 'final' },
+      // The pod does not count on the node any more, and goes back to the queue.
+      Unreserve: { type: 'final' },
+    },
+  }),
+);
 
 const nextPhase = waysOf<Binding['phase'], BindingEvent['type']>(bindingChart);
 
