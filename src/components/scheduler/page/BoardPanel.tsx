@@ -258,6 +258,12 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
   const wording = useMemo(() => wordingOf(sheet?.wording ?? []), [sheet]);
   const link = useLink(wording);
   const [outlined, outline] = useState('');
+  const { store } = useOrrery();
+  // The toolbar then offers what can be done to it.
+  const onNode = useCallback(
+    (name: string) => select(store, { kind: 'entity', id: `node/${name}` }),
+    [store],
+  );
   if (sheet == null) return <Nothing answer={sheet} lang={lang} />;
   const { preemption, changes, gate, isTried, order } = sheet;
   return (
@@ -291,7 +297,14 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
       {order.length === 0 ? (
         <Nothing answer={sheet} lang={lang} />
       ) : (
-        <Matrix review={sheet} link={link} lang={lang} height={height} outlined={outlined} />
+        <Matrix
+          review={sheet}
+          link={link}
+          lang={lang}
+          height={height}
+          outlined={outlined}
+          onNode={onNode}
+        />
       )}
     </>
   );

@@ -16,6 +16,8 @@ interface MatrixProps {
   readonly height?: number;
   /** A plugin whose column and whose part of the scores are outlined. */
   readonly outlined?: string;
+  /** A node's name was pressed. */
+  readonly onNode?: (name: string) => void;
 }
 
 const VERDICTS = ['passed', 'refused', 'wouldRefuse', 'notRun', 'skipped', 'unasked'] as const;
@@ -27,10 +29,12 @@ export const Matrix = memo(function Matrix({
   lang,
   height = 420,
   outlined = '',
+  onNode,
 }: MatrixProps) {
   const words = matrixTexts[lang];
   const sheet = useMemo(() => ('rows' in review ? review : sheetOf(review)), [review]);
-  const { ruler, em, width, isNarrow } = useLetters();
+  const { ruler, em, width, isNarrow, isWall, pitch } = useLetters();
+  const hasSkipped = !isNarrow && !isWall;
   const [isRanked, setRanked] = useState(true);
   const [wanted, setColumn] = useState(0);
   const count = sheet.order.length;
@@ -45,7 +49,7 @@ export const Matrix = memo(function Matrix({
   const rowAt = (row: number) => itemAt(sheet.rows, places[row] ?? -1);
   const filters = sheet.filters
     .map((filter, at) => ({ ...filter, at }))
-    .filter(({ isSkipped }) => !(isNarrow && isSkipped));
+    .filter(({ isSkipped }) => hasSkipped || !isSkipped);
   const best = itemAt(sheet.rows, 0)?.score ?? null;
   const active = link.picked === '' ? -1 : places.indexOf(namesOf(sheet).indexOf(link.picked));
   const column = Math.min(wanted, filters.length + 1);
@@ -115,7 +119,7 @@ export const Matrix = memo(function Matrix({
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const picked = rowAt(active);
   const isOfUse = (verdict: Verdict) =>
-    verdict === 'unasked' ? sheet.asked < count : verdict !== 'skipped' || !isNarrow;
+    verdict === 'unasked' ? sheet.asked < count : verdict !== 'skipped' || hasSkipped;
   return (
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
@@ -126,7 +130,7 @@ export const Matrix = memo(function Matrix({
         columns={`${letters * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
         count={places.length}
         lineAt={lineAt}
-        pitch={Math.round(em * (isNarrow ? 4 : 2.15))}
+        pitch={isNarrow ? 4 * em : pitch}
         height={height}
         cursor={active < 0 ? null : { row: active, column }}
         onCursor={(cursor) => {
@@ -135,6 +139,7 @@ export const Matrix = memo(function Matrix({
           if (only === null) link.press(null);
           setColumn(cursor?.column ?? 0);
         }}
+        onPress={(at) => at.column === 0 && onNode?.(nameAt(at.row))}
         onHover={(row) => link.pointNode(nameAt(row))}
         reveal={
           link.lit === null

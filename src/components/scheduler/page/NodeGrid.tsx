@@ -45,18 +45,21 @@ interface GridProps {
 /** Up to here all rows are in the page, where the browser's search finds them. */
 export const ROWS_AT_ONCE = 100;
 
+/** So few nodes get the height that they need: nobody looks for a scroll bar behind them. */
+export const FEW = 10;
+
 export function NodeGrid(props: GridProps) {
   const { head, count, pitch, cursor, onCursor, onHover, onPress, reveal = -1 } = props;
   const id = useId();
   const body = useRef<HTMLDivElement>(null);
   const isLong = count > ROWS_AT_ONCE;
-  const page = Math.max(1, Math.floor(props.height / pitch));
+  const page = Math.max(count <= FEW ? count : 1, Math.floor(props.height / pitch));
   const virtual = useVirtualizer({
     count,
     enabled: isLong,
     getScrollElement: () => body.current,
     estimateSize: () => pitch,
-    overscan: 2,
+    overscan: 1,
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: it remembers the sizes of another pitch
   useEffect(() => virtual.measure(), [virtual, pitch]);
@@ -189,5 +192,14 @@ export function useLetters() {
   const [ref, size] = useSize<HTMLDivElement>();
   const em = Math.min(24, size?.height || 12);
   const width = size?.width || 720;
-  return { ruler: <div ref={ref} className="ng-ruler" />, em, width, isNarrow: width < 46 * em };
+  const isWall = em >= 18;
+  const pitch = Math.round(em * (isWall ? 1.7 : 2.15));
+  return {
+    isWall,
+    pitch,
+    ruler: <div ref={ref} className="ng-ruler" />,
+    em,
+    width,
+    isNarrow: width < 46 * em,
+  };
 }

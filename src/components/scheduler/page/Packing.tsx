@@ -16,7 +16,7 @@ import type { Box, Extent, Floor } from '../nodeViews';
 import { printAmount, sayRefusal } from '../refusalWords';
 import { itemAt, namesOf } from '../sheet';
 import { boardTexts, podName } from './boardTexts';
-import { bringIntoView, moved, useLetters } from './NodeGrid';
+import { bringIntoView, FEW, moved, useLetters } from './NodeGrid';
 import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';
 
 interface PackingProps {
@@ -34,7 +34,12 @@ const GUTTER = 12;
 const REACH = 3;
 
 /** "Why not here?": a pod is carried to a node, by pointer or by arrows, and all filters answer. */
-export const Packing = memo(function Packing({ floor, lang, height, onChoose }: PackingProps) {
+export const Packing = memo(function Packing({
+  floor,
+  lang,
+  height: room,
+  onChoose,
+}: PackingProps) {
   const words = boardTexts[lang];
   const id = useId();
   const { ruler, em, width } = useLetters();
@@ -45,6 +50,7 @@ export const Packing = memo(function Packing({ floor, lang, height, onChoose }: 
   const [scrolled, setScrolled] = useState(0);
   const count = floor.boxes.ends.length;
   const { columns, isDense } = plan;
+  const height = count <= FEW ? plan.rows * plan.height : room;
   const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
   const rows = isDense
     ? Math.min(plan.rows - first, Math.ceil(height / plan.height) + 1)

@@ -25,7 +25,7 @@ export const Profiles = memo(function Profiles({
 }: ProfilesProps) {
   const { choices, sides, rows, longest } = comparison;
   const words = { ...matrixTexts[lang], ...boardTexts[lang] };
-  const { ruler, em, isNarrow } = useLetters();
+  const { ruler, pitch, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const best = Math.max(...sides.map((side) => side.best?.total ?? 0));
   const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, longest)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
@@ -91,7 +91,7 @@ export const Profiles = memo(function Profiles({
         columns={columns}
         count={rows.ends.length}
         lineAt={lineAt}
-        pitch={Math.round(em * 2.15)}
+        pitch={pitch}
         height={height}
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}

@@ -26,7 +26,7 @@ export const Topology = memo(function Topology({
   onToggle,
 }: TopologyProps) {
   const words = boardTexts[lang];
-  const { ruler, em, isNarrow } = useLetters();
+  const { ruler, pitch, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const rule = tree.constraints[tree.shown];
   const line = tree.least + (rule?.maxSkew ?? 0);
@@ -120,7 +120,7 @@ export const Topology = memo(function Topology({
         columns={`${Math.min(isNarrow ? 12 : 20, tree.longest * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
         count={tree.branches.ends.length}
         lineAt={lineAt}
-        pitch={Math.round(em * 2.15)}
+        pitch={pitch}
         height={height}
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}

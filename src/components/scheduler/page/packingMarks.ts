@@ -111,7 +111,7 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
     marks.push(...overhang(requests, limits), mark('pod', requests, key));
     used = [used[0] + requests[0], used[1] + requests[1]];
   }
-  if (!plan.isDense) marks.push(mark('free', freeOf(box)));
+  if (!plan.isDense && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
   const [key, requests, limits] = floor.tile;
   if (box.name === floor.home)
     marks.push(...overhang(requests, limits), mark('home', requests, key));
