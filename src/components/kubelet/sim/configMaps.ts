@@ -3,7 +3,7 @@ import type { Micros } from '../../../kernel/types';
 import { follow, unfollow } from '../../../kube/client/informer';
 import { claimsOf } from '../../../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../../../kube/types';
-import { affinityError, releaseClaims, volumeFor } from './claims';
+import { affinityError, releaseClaims, volumeFor } from './claimedVolumes';
 import { type KubeletTurn, say } from './kubeletTurn';
 
 /**

@@ -4,7 +4,7 @@ import type { Micros } from '../../../kernel/types';
 import { note, wake } from '../../../kube/daemon';
 import type { Pod } from '../../../kube/types';
 import type { PodWorker, RuntimePod, WorkerState } from '../types';
-import { releaseClaims } from './claims';
+import { releaseClaims } from './claimedVolumes';
 import { mountVolumes, releaseConfigMaps } from './configMaps';
 import { isRunning, stopping, withoutSandbox, withSandbox } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
