@@ -74,3 +74,11 @@ function baseOf(run: RunView | null, names: readonly string[]): RunView | null {
   });
   return { ...run, timelines: Object.fromEntries(timelines) };
 }
+
+/** Fields of an answer that have `bytes` were packed for this one journey: they are handed over, not copied. */
+export function handedOver(answer: unknown): ArrayBuffer[] {
+  if (typeof answer !== 'object' || answer === null || Array.isArray(answer)) return [];
+  return Object.values(answer).flatMap((field) =>
+    field?.bytes instanceof ArrayBuffer ? [field.bytes] : [],
+  );
+}

@@ -175,6 +175,15 @@ export function moved(
   return { row: within(row + step[1], rows), column: within(column + step[0], columns) };
 }
 
+/** An answer that lies below the fold is scrolled to whenever there is another question; '' = there is none. */
+export function useInView(question: string) {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (question !== '') ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [question]);
+  return ref;
+}
+
 /** Everything is measured in letters, which are larger on a wall. Whoever asks puts `ruler` into the page. */
 export function useLetters() {
   const [ref, size] = useSize<HTMLDivElement>();

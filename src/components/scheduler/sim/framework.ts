@@ -34,13 +34,30 @@ export interface Plugin {
   postFilter?(failure: Failure): PostFiltered;
   /** `skip`: it has no opinion on this pod. Who has to count first returns what scores by those counts. */
   preScore?(pod: Pod, feasible: readonly NodeInfo[], snapshot: Snapshot): 'skip' | Scorer | null;
-  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number;
+  /** A text = why it has failed; that ends the attempt. */
+  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number | string;
+  /** What that score is made of; only asked for somebody who watches. */
+  operands?(pod: Pod, node: NodeInfo): readonly Values[];
   /** Brings the scores of all feasible nodes into 0 to 100. */
   normalize?(scores: readonly number[]): readonly number[];
   /** Objects as they must be for the pod to have this node. Later searches see them so, unless its binding fails (Unreserve). */
   reserve?(pod: Pod, node: Node, snapshot: Snapshot): readonly KubeObject[];
   /** What it has reserved is written; then it is asked each second whether the pod can be bound. */
   preBind?(binding: PreBinding): PreBound;
+  /** No extension point: what it counts to spread a pod, for whoever watches. */
+  spreads?(pod: Pod, snapshot: Snapshot): readonly Spread[];
+}
+
+export interface Spread {
+  readonly topologyKey: string;
+  readonly maxSkew: number;
+  readonly minDomains?: number;
+  readonly isHard: boolean;
+  /** The pod has no constraints of its own. */
+  readonly isDefault: boolean;
+  readonly countsItself: boolean;
+  /** null = the node takes no part. */
+  countOn(node: NodeInfo): number | null;
 }
 
 export interface PreBinding {
@@ -56,7 +73,7 @@ export interface PreBinding {
 }
 export type PreBound = 'done' | 'waits' | { readonly error: string };
 
-export type Scorer = Pick<Plugin, 'score' | 'normalize'>;
+export type Scorer = Pick<Plugin, 'score' | 'operands' | 'normalize'>;
 
 /** Plugins are made for a release, with the `args` of their configuration. */
 export type PluginFactory<A = undefined> = (release: Release, args?: A) => Plugin;
@@ -107,9 +124,19 @@ export function unschedulable(reason: string, ...operands: Values[]): Refusal {
 /** The highest score that a plugin gives. */
 export const BEST = 100;
 
+export function extentOf(scores: readonly number[]) {
+  let least = Number.POSITIVE_INFINITY;
+  let most = Number.NEGATIVE_INFINITY;
+  for (const score of scores) {
+    if (score < least) least = score;
+    if (score > most) most = score;
+  }
+  return { least, most };
+}
+
 /** Scores as parts of the highest one (plugins/helper/normalize_score.go). */
 export function normalized(scores: readonly number[]): readonly number[] {
-  const most = Math.max(0, ...scores);
+  const most = Math.max(0, extentOf(scores).most);
   return most === 0 ? scores : scores.map((score) => Math.trunc((BEST * score) / most));
 }
 
