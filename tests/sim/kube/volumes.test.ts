@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { KINDS } from '../../../src/components/apiserver/kinds';
+import { viewObjects } from '../../../src/components/apiserver/objects';
+import { CARDS } from '../../../src/components/panels';
 import { sayRefusal } from '../../../src/components/scheduler/refusalWords';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import { textOf } from '../../../src/components/scheduler/sim/fitError';
@@ -309,14 +311,14 @@ test('a namespace takes its claims and budgets with it, a pod its own claim, a n
   expect(pods(cluster)).toEqual(['own Running node-b', 'p Running node-a']);
   for (const path of [
     'namespaces/shop',
-    'namespaces/default/pods/own',
+    'namespaces/default/pods/own?propagationPolicy=Foreground',
     'nodes/n',
     'persistentvolumes/w',
   ])
     expect(cluster.ask('DELETE', `/api/v1/${path}`).code).toBe(200);
   cluster.for(35);
   expect(
-    ['PersistentVolumeClaim', 'PodDisruptionBudget', 'CSINode'].flatMap((kind) =>
+    ['Pod', 'PersistentVolumeClaim', 'PodDisruptionBudget', 'CSINode'].flatMap((kind) =>
       all(cluster, kind),
     ),
   ).toEqual([]);
@@ -349,4 +351,24 @@ test('of three evictions at once a budget grants as many as it has, and recovers
   expect(status()).toMatchObject({ currentHealthy: 2, disruptionsAllowed: 0 });
   cluster.for(8);
   expect(status()).toMatchObject(whole);
+});
+
+test('what a manifest brings is listed and has a card, even a volume that claims a namespace', () => {
+  const cluster = two.fork();
+  const objects = [
+    { ...volume('v', 'node-a'), metadata: { name: 'v', namespace: 'default' } },
+    claim('c', LATE),
+    made('PriorityClass', 'high', { value: 9 }),
+  ].map((one) => ({ apiVersion: kindOf(one.kind).apiVersion, ...one }));
+  cluster.type({ do: 'apply', objects });
+  cluster.for(1);
+  const listed = [...viewObjects(cluster.world)].flatMap(([, one]) =>
+    one.kind === 'listed' ? one : [],
+  );
+  expect(listed.map(({ id, gist, isInTheWay }) => [id, gist, isInTheWay])).toEqual([
+    ['persistentvolumeclaim/default/c', 'Pending', true],
+    ['persistentvolume/v', 'Available', false],
+    ['priorityclass/high', '9', false],
+  ]);
+  for (const { type } of listed) expect(CARDS).toHaveProperty(type.toLowerCase());
 });

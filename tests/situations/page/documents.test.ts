@@ -236,6 +236,8 @@ cluster: {nodes: 1, images: {shop: {missing: false}}}
 objects:
   - {apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {pod-security.kubernetes.io/warn: baseline}}}
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: {a: b, c: d}}}
+  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: a.io/b}
+  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: b}, provisioner: kubernetes.io/no-provisioner}
 timeline:
   - at: 1s
     do: apply
@@ -248,11 +250,9 @@ timeline:
   expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
     'objects.0.metadata.labels.pod-security.kubernetes.io/warn',
     'objects.1.spec.selector.a',
-    ...[
-      'serviceAccountName',
-      'volumes.1.secret.secretName',
-      'volumes.2.persistentVolumeClaim.claimName',
-      'containers.3.image',
-    ].map((field) => `timeline.0.objects.0.spec.template.spec.${field}`),
+    'objects.2.provisioner',
+    ...['serviceAccountName', 'volumes.1.secret.secretName', 'containers.3.image'].map(
+      (field) => `timeline.0.objects.0.spec.template.spec.${field}`,
+    ),
   ]);
 });

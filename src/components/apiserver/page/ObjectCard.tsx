@@ -15,6 +15,12 @@ import { type ObjectTexts, texts } from './objectTexts';
 
 /** What stands in a column and says nothing. */
 const NOTHING = ['', '<none>', '<unset>', 'N/A'];
+/** As one types kinds that would fill the heading by themselves. */
+const SHORT: Readonly<Record<string, string>> = {
+  persistentvolume: 'pv',
+  persistentvolumeclaim: 'pvc',
+  poddisruptionbudget: 'pdb',
+};
 /** Columns that name another object, with its kind. */
 const NAMING: Readonly<Record<string, string>> = {
   Node: 'node',
@@ -36,7 +42,7 @@ export default function ObjectCard({ id }: { id: string }) {
     <article data-entity={id}>
       <CardHead
         glyph={null}
-        name={id}
+        name={id.replace(/^\w+/, (kind) => SHORT[kind] ?? kind)}
         sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
       />
       <Whys id={id} object={object} words={words} />

@@ -82,6 +82,12 @@ function hear({ informer, type, object, before }: Change, desk: Desk<Graph>): vo
     const dependents = dependentsOf(desk.memory, gone);
     if (dependents.length > 0) desk.remember((graph) => withAbsent(graph, gone.metadata.uid));
     for (const dependent of dependents) desk.queue(dependent);
+    // It may have been the last that an owner was waiting for.
+    for (const owner of owners(gone)) {
+      const place = `${OWNERS[owner.kind]}/${ownerKey(gone, owner)}`;
+      const found = objectOf(desk, place);
+      if (found !== null && isGoing(found, FOREGROUND)) desk.queue(place);
+    }
   }
   if (type === 'deleted') return;
   if (isGoing(object, FOREGROUND) || isGoing(object, ORPHAN)) desk.queue(key);

@@ -161,7 +161,9 @@ function kindOfManifest(terminal: Terminal, manifest: Manifest, file: string): K
 
 function withNamespace(manifest: Manifest, { isNamespaced }: Kind): KubeObject {
   const metadata = isFields(manifest.metadata) ? manifest.metadata : {};
-  const placed = isNamespaced ? { namespace: 'default', ...metadata } : metadata;
+  // Many a manifest gives a volume or a class a namespace: kubectl drops it (cli-runtime, FilterNamespace).
+  const { namespace: _, ...nowhere } = metadata;
+  const placed = isNamespaced ? { namespace: 'default', ...metadata } : nowhere;
   // The server judges the rest.
   return { ...manifest, metadata: placed } as unknown as KubeObject;
 }
