@@ -218,6 +218,13 @@ describe('in a run', () => {
   });
 });
 
+test('where nobody asks for memory, tiles are as high as their node', () => {
+  const db = podOf('db', '2', '0', { nodeName: 'n1000' });
+  const floor = floorOf(caseOf(podOf('web', '1', '0'), [...nodesOf(1), db]));
+  const marks = all(floor.boxes).flatMap((box) => marksOf(floor, planOf(floor, 800, 12), box, 0));
+  expect(marks.map(({ height }) => height)).toEqual(Array(3).fill(marks[0]?.height));
+});
+
 test('two strategies take different nodes', () => {
   const found = caseOf(podOf('web', '1', '2Gi'), [
     ...nodesOf(2),

@@ -33,6 +33,8 @@ export interface Floor extends Named {
   readonly boxes: Shelf<Box>;
   /** Of the largest nodes. */
   readonly most: Extent;
+  /** No pod requests memory. */
+  readonly isFlat: boolean;
   readonly pods: number;
   readonly feasible: number;
 }
@@ -61,6 +63,9 @@ export function floorOf(found: Case): Floor {
     names: boxes.map(({ name }) => name).join('\n'),
     boxes: shelve(boxes),
     most: [most(0), most(1)],
+    isFlat: [tileOf(found.pod), ...boxes.flatMap(({ tiles }) => tiles)].every(
+      ([, [, memory]]) => memory === 0,
+    ),
     pods: sumOf(boxes, ({ tiles }) => tiles.length),
     feasible: boxes.filter(isFeasible).length,
   };

@@ -179,7 +179,7 @@ export const Packing = memo(function Packing({
         )}
       </div>
       <p className="look">
-        {words.axes} {isDense ? words.denseLegend : words.floorLegend}
+        {floor.isFlat ? words.axis : words.axes} {isDense ? words.denseLegend : words.floorLegend}
       </p>
     </div>
   );

@@ -79,7 +79,7 @@ const INSET = 5;
 /** Of its place the largest node takes this much; the rest is for what sticks out. */
 const FILLED = 0.84;
 /** A pod that asks for nothing of one resource is still seen. */
-const THINNEST = 3;
+const THINNEST = 4;
 
 export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark[] {
   const { left, top } = placeOf(plan, index);
@@ -91,7 +91,10 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
   const mark = (kind: Mark['kind'], [cpu, memory]: Extent, pod = ''): Mark => {
     const least = pod === '' ? 0 : THINNEST;
     const width = Math.max(least, across(used[0] + cpu) - across(used[0]));
-    const height = Math.max(least, up(used[1] + memory) - up(used[1]));
+    // Without any memory to compare, all tiles would be lines.
+    const height = floor.isFlat
+      ? up(box.allocatable[1])
+      : Math.max(least, up(used[1] + memory) - up(used[1]));
     return {
       kind,
       pod,
@@ -111,7 +114,7 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
     marks.push(...overhang(requests, limits), mark('pod', requests, key));
     used = [used[0] + requests[0], used[1] + requests[1]];
   }
-  if (!plan.isDense && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
+  if (!floor.isFlat && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
   const [key, requests, limits] = floor.tile;
   if (box.name === floor.home)
     marks.push(...overhang(requests, limits), mark('home', requests, key));
@@ -134,16 +137,19 @@ export function drawMarks(svg: SVGSVGElement, marks: readonly Mark[]): void {
   select(svg)
     .selectAll('rect')
     .data(marks)
-    .join('rect')
+    .join((enter) => enter.append('rect').call((rect) => rect.append('title')))
     .attr('data-mark', ({ kind }) => kind)
     .attr('data-pod', ({ pod }) => pod || null)
     .attr('x', ({ x }) => x + 0.5)
     .attr('y', ({ y }) => y + 0.5)
-    .attr('width', ({ width }) => width)
+    // Neighbours of one colour are told apart by a gap.
+    .attr('width', ({ kind, width }) => (kind === 'pod' ? width - 1 : width))
     .attr('height', ({ height }) => height)
     .attr('stroke-dasharray', (mark) => look(mark).dash?.join(' ') ?? null)
     .style('fill', (mark) => colour(look(mark).fill))
-    .style('stroke', (mark) => colour(look(mark).stroke));
+    .style('stroke', (mark) => colour(look(mark).stroke))
+    .select('title')
+    .text(({ pod }) => pod);
 }
 
 /** `top`: the height on the whole floor at which the canvas begins. */
