@@ -211,18 +211,21 @@ describe('in a run', () => {
       <QueueStrip board={await boardAt(5.7)} now={5.7e6} lang="en" onChoose={() => {}} />,
     );
     expect(box.querySelector('[data-queue=backoff]')?.textContent).toMatch(
-      /web0\.[34] s of 1\.0 s left/,
+      /web1\.3 s of 2\.0 s left/,
     );
-    expect((await boardAt(7.9)).attempts).toHaveLength(2);
+    // It ends with the next whole second, and that is when the pod is tried.
+    expect((await boardAt(7.9)).attempts[1]?.at).toBeCloseTo(7e6, -4);
     expect((await boardAt(9)).attempts).toHaveLength(1);
   });
 });
 
-test('where nobody asks for memory, tiles are as high as their node', () => {
-  const db = podOf('db', '2', '0', { nodeName: 'n1000' });
+test('for a pod that asks for no memory, tiles are as high as their node', () => {
+  const db = podOf('db', '2', '1Gi', { nodeName: 'n1000' });
   const floor = floorOf(caseOf(podOf('web', '1', '0'), [...nodesOf(1), db]));
   const marks = all(floor.boxes).flatMap((box) => marksOf(floor, planOf(floor, 800, 12), box, 0));
-  expect(marks.map(({ height }) => height)).toEqual(Array(3).fill(marks[0]?.height));
+  expect(marks.map(({ y, height }) => [y, height])).toEqual(
+    Array(3).fill([marks[0]?.y, marks[0]?.height]),
+  );
 });
 
 test('two strategies take different nodes', () => {

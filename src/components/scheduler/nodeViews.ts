@@ -33,7 +33,7 @@ export interface Floor extends Named {
   readonly boxes: Shelf<Box>;
   /** Of the largest nodes. */
   readonly most: Extent;
-  /** No pod requests memory. */
+  /** The pod requests no memory, so that of others is nothing to it. */
   readonly isFlat: boolean;
   readonly pods: number;
   readonly feasible: number;
@@ -63,9 +63,7 @@ export function floorOf(found: Case): Floor {
     names: boxes.map(({ name }) => name).join('\n'),
     boxes: shelve(boxes),
     most: [most(0), most(1)],
-    isFlat: [tileOf(found.pod), ...boxes.flatMap(({ tiles }) => tiles)].every(
-      ([, [, memory]]) => memory === 0,
-    ),
+    isFlat: !requestsOf(found.pod).requests.memory,
     pods: sumOf(boxes, ({ tiles }) => tiles.length),
     feasible: boxes.filter(isFeasible).length,
   };

@@ -87,7 +87,7 @@ export const boardTexts = {
     notAgain: 'It would not be placed there now:',
     room: (pods: number, free: string) =>
       `Free beside ${pods === 1 ? '1 other pod' : `${pods} other pods`}: ${free}.`,
-    axis: 'Width is cpu; no pod requests memory.',
+    axis: 'Width is cpu; this pod requests no memory.',
     axes: 'Width is cpu, height is memory; the dotted corner is free.',
     floorLegend: 'Tiles are requests, long dashes their limits. Shaded nodes refuse the pod.',
     denseLegend: 'Tiles are requests. Shaded nodes refuse the pod.',
@@ -179,7 +179,7 @@ export const boardTexts = {
     runsOn: (node: string) => `지금 ${node}에 있어요.`,
     notAgain: '지금이라면 거기에 배치되지 않아요:',
     room: (pods: number, free: string) => `다른 파드 ${pods}개를 빼고 남은 자리: ${free}.`,
-    axis: '너비는 cpu예요. memory를 요청한 파드는 없어요.',
+    axis: '너비는 cpu예요. 이 파드는 memory를 요청하지 않아요.',
     axes: '너비는 cpu, 높이는 memory, 점선 모서리는 빈자리예요.',
     floorLegend: '타일은 request, 긴 파선은 limit이에요. 음영이 있는 노드는 파드를 거절해요.',
     denseLegend: '타일은 request예요. 음영이 있는 노드는 파드를 거절해요.',

@@ -91,7 +91,7 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
   const mark = (kind: Mark['kind'], [cpu, memory]: Extent, pod = ''): Mark => {
     const least = pod === '' ? 0 : THINNEST;
     const width = Math.max(least, across(used[0] + cpu) - across(used[0]));
-    // Without any memory to compare, all tiles would be lines.
+    // A tile without memory would be a line.
     const height = floor.isFlat
       ? up(box.allocatable[1])
       : Math.max(least, up(used[1] + memory) - up(used[1]));
@@ -112,7 +112,7 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
   const marks = [mark(isOpen ? 'open' : 'closed', box.allocatable)];
   for (const [key, requests, limits] of box.tiles) {
     marks.push(...overhang(requests, limits), mark('pod', requests, key));
-    used = [used[0] + requests[0], used[1] + requests[1]];
+    used = [used[0] + requests[0], floor.isFlat ? 0 : used[1] + requests[1]];
   }
   if (!floor.isFlat && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
   const [key, requests, limits] = floor.tile;
