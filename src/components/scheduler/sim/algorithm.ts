@@ -13,7 +13,7 @@ import type {
 } from '../types';
 import { fitError, noneOf } from './fitError';
 import { BEST, type Failure, type Plugin, type Scorer, unresolvable } from './framework';
-import { finderOf, priorityOf, withPod } from './nodeCache';
+import { nodesOf, priorityOf, withPod } from './nodeCache';
 import type { Profile } from './plugins';
 
 /** How a node is found for a pod: pure, step by step, with everything that was looked at (scheduler schedule_one.go). */
@@ -55,12 +55,14 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   const enough = profile.some(({ weight }) => weight > 0)
     ? feasibleNodesToFind(worth.length, profile.percentageOfNodesToScore)
     : 1;
-  const find = finderOf(snapshot);
+  const { at, placeOf } = nodesOf(snapshot);
+  const promised = new Set(snapshot.nominated.map(({ node }) => node));
   const refusals: NodeRefusal[] = [];
   const feasible: string[] = [];
   for (let i = 0; i < worth.length && feasible.length < enough; i += 1) {
     const name = worth[(start + i) % worth.length] as string; // within the list
-    const refusal = filterBeside(asked, pod, find(name), snapshot);
+    const place = placeOf(name);
+    const refusal = promised.size > 0 && promised.has(name) ? filterBeside(asked, pod, at(place), snapshot) : filter(asked, pod, at(place), place);
     if (refusal === null) feasible.push(name);
     else refusals.push(refusal);
   }
@@ -97,7 +99,7 @@ export function preFilter(profile: Profile, pod: Pod, snapshot: Snapshot): PreFi
     const said = plugin.preFilter?.(pod, snapshot) ?? 'pass';
     if (said === 'skip') continue;
     if (said !== 'pass' && 'filter' in said) {
-      asked.push({ name: plugin.name, filter: (_, node) => said.filter(node) });
+      asked.push({ name: plugin.name, filter: (_, node, place) => said.filter(node, place) });
       continue;
     }
     if (plugin.filter !== undefined) asked.push({ name: plugin.name, filter: plugin.filter });
@@ -145,9 +147,9 @@ function filterBeside(
 }
 
 /** The first plugin that refuses a node speaks for all. */
-function filter(asked: readonly Asked[], pod: Pod, node: NodeInfo): NodeRefusal | null {
+function filter(asked: readonly Asked[], pod: Pod, node: NodeInfo, place?: number): NodeRefusal | null {
   for (const plugin of asked) {
-    const refusal = plugin.filter(pod, node);
+    const refusal = plugin.filter(pod, node, place);
     if (refusal === null) continue;
     const { code, reasons, operands } = refusal;
     return { code, reasons, operands, node: node.name, plugin: plugin.name };
@@ -177,8 +179,10 @@ export function scoreNodes(
   feasible: readonly string[],
   { snapshot, isWatched = false }: { readonly snapshot: Snapshot; readonly isWatched?: boolean },
 ): Scored {
-  const nodes = feasible.map(finderOf(snapshot));
-  const columns = columnsOf(profile, pod, nodes, snapshot);
+  const { at, placeOf } = nodesOf(snapshot);
+  const places = feasible.map(placeOf);
+  const nodes = places.map(at);
+  const columns = columnsOf(profile, pod, { nodes, places }, snapshot);
   if (typeof columns === 'string') return { scores: [], tied: [], error: columns };
   const totals = nodes.map(() => 0);
   for (const { scores, weight } of columns)
@@ -188,7 +192,7 @@ export function scoreNodes(
     const node = nodes[i] as NodeInfo; // within the list
     const plugins = columns.map(({ plugin, weight, raw, scores, scorer }) => {
       const one = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
-      return isWatched ? { ...one, operands: scorer.operands?.(pod, node) ?? [] } : one;
+      return isWatched ? { ...one, operands: scorer.operands?.(pod, node, places[i] ?? 0) ?? [] } : one;
     });
     return { node: node.name, plugins, total: totals[i] ?? 0 };
   });
@@ -199,7 +203,7 @@ export function scoreNodes(
 function columnsOf(
   profile: Profile,
   pod: Pod,
-  nodes: readonly NodeInfo[],
+  { nodes, places }: { readonly nodes: readonly NodeInfo[]; readonly places: readonly number[] },
   snapshot: Snapshot,
 ): readonly Column[] | string {
   const columns: Column[] = [];
@@ -207,12 +211,12 @@ function columnsOf(
     const scorer = plugin.preScore?.(pod, nodes, snapshot) ?? plugin;
     if (scorer === 'skip' || scorer.score === undefined) continue;
     const { score } = scorer;
-    const raw: number[] = [];
-    for (const node of nodes) {
-      const one = score(pod, node, snapshot);
+    const raw = new Array<number>(nodes.length);
+    for (let i = 0; i < nodes.length; i += 1) {
+      const one = score(pod, nodes[i] as NodeInfo, snapshot, places[i] ?? 0); // within the lists
       if (typeof one === 'string')
         return `running Score plugins: plugin "${plugin.name}" failed with: ${one}`;
-      raw.push(one);
+      raw[i] = one;
     }
     const scores = scorer.normalize?.(raw) ?? raw;
     const invalid = scores.find((one) => one < 0 || one > BEST);

@@ -29,15 +29,16 @@ export interface Plugin {
   queueSort?(queued: Pick<QueuedPod, 'pod' | 'since'>): readonly number[];
   /** Once for each pod, before any node is asked. */
   preFilter?(pod: Pod, snapshot: Snapshot): PreFiltered;
-  filter?(pod: Pod, node: NodeInfo): Refusal | null;
+  /** `place`: in the snapshot's order, during the search itself; absent = the node may differ from the snapshot's. */
+  filter?(pod: Pod, node: NodeInfo, place?: number): Refusal | null;
   /** When no node is left. */
   postFilter?(failure: Failure): PostFiltered;
   /** `skip`: it has no opinion on this pod. Who has to count first returns what scores by those counts. */
   preScore?(pod: Pod, feasible: readonly NodeInfo[], snapshot: Snapshot): 'skip' | Scorer | null;
   /** A text = why it has failed; that ends the attempt. */
-  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot): number | string;
+  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot, place: number): number | string;
   /** What that score is made of; only asked for somebody who watches. */
-  operands?(pod: Pod, node: NodeInfo): readonly Values[];
+  operands?(pod: Pod, node: NodeInfo, place: number): readonly Values[];
   /** Brings the scores of all feasible nodes into 0 to 100. */
   normalize?(scores: readonly number[]): readonly number[];
   /** Objects as they must be for the pod to have this node. Later searches see them so, unless its binding fails (Unreserve). */
@@ -93,7 +94,7 @@ export interface Waking {
 export type PreFiltered =
   | 'pass'
   | 'skip'
-  | { readonly filter: (node: NodeInfo) => Refusal | null }
+  | { readonly filter: (node: NodeInfo, place?: number) => Refusal | null }
   | { readonly refusal: Refusal }
   | { readonly nodes: readonly string[] };
 

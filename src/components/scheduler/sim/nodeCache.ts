@@ -39,22 +39,23 @@ export function priorityOf(pod: Pod | undefined): number {
 }
 
 export function withPod(info: NodeInfo, pod: Pod): NodeInfo {
-  const { requests, nonZero } = requestsOf(pod);
-  return {
-    ...info,
-    pods: [...info.pods, pod],
-    requested: plus(info.requested, requests),
-    nonZeroRequested: plus(info.nonZeroRequested, nonZero),
-  };
+  return counted(info, [...info.pods, pod], pod, 1);
 }
 
 export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
+  return counted(info, info.pods.filter((one) => one !== pod), pod, -1);
+}
+
+/** Field by field, so that all have one shape for the engine. */
+function counted(info: NodeInfo, pods: readonly Pod[], pod: Pod, sign: 1 | -1): NodeInfo {
   const { requests, nonZero } = requestsOf(pod);
   return {
-    ...info,
-    pods: info.pods.filter((one) => one !== pod),
-    requested: plus(info.requested, requests, -1),
-    nonZeroRequested: plus(info.nonZeroRequested, nonZero, -1),
+    name: info.name,
+    node: info.node,
+    pods,
+    allocatable: info.allocatable,
+    requested: plus(info.requested, requests, sign),
+    nonZeroRequested: plus(info.nonZeroRequested, nonZero, sign),
   };
 }
 
@@ -236,16 +237,58 @@ export function tally(sums: Tally, name: string, amount: number, sign: 1 | -1): 
   else sums.set(name, entry);
 }
 
-const BY_NAME: Aggregate<Map<string, NodeInfo | undefined>> = {
-  key: 'nodes',
-  empty: () => new Map(),
-  count: (all, node, sign) => all.set(node.name, sign === 1 ? node : undefined),
-};
+/** One resource of all nodes, by their places in the order. Side by side they are read several times as fast. */
+type Usage = Readonly<Record<'allocatable' | 'requested' | 'nonZeroRequested', Float64Array>>;
 
-/** Finds nodes that the snapshot has, several times as fast as its sorted map. */
-export function finderOf(snapshot: Snapshot): (name: string) => NodeInfo {
-  const all = aggregated(snapshot, BY_NAME);
-  return (name) => all().get(name) as NodeInfo;
+function tableOf(snapshot: Snapshot) {
+  const { order } = snapshot;
+  return aggregated(snapshot, {
+    key: 'nodes',
+    empty: () => ({
+      places: new Map(order.map((name, i) => [name, i])),
+      list: order.map(emptyNode),
+      usages: new Map<string, Usage>(),
+    }),
+    count: ({ places, list, usages }, node, sign) => {
+      const place = places.get(node.name);
+      if (place === undefined || sign === -1) return;
+      list[place] = node;
+      for (const [resource, usage] of usages) enter(usage, resource, node, place);
+    },
+  });
+}
+
+function enter(usage: Usage, resource: string, node: NodeInfo, place: number): void {
+  usage.allocatable[place] = node.allocatable[resource] ?? 0;
+  usage.requested[place] = resource === 'pods' ? node.pods.length : (node.requested[resource] ?? 0);
+  usage.nonZeroRequested[place] = node.nonZeroRequested[resource] ?? 0;
+}
+
+/** For one pass over the nodes: it holds until another snapshot is asked about. */
+export function usageOf(snapshot: Snapshot, resource: string): Usage {
+  const { list, usages } = tableOf(snapshot)();
+  let usage = usages.get(resource);
+  if (usage === undefined) {
+    const column = () => new Float64Array(list.length);
+    usage = { allocatable: column(), requested: column(), nonZeroRequested: column() };
+    for (const [place, node] of list.entries()) enter(usage, resource, node, place);
+    usages.set(resource, usage);
+  }
+  return usage;
+}
+
+/** The nodes in their order, likewise for one pass. `placeOf` is fastest when it is asked in that order. */
+export function nodesOf(snapshot: Snapshot) {
+  const { order } = snapshot;
+  const { places, list } = tableOf(snapshot)();
+  let last = -1;
+  return {
+    at: (place: number) => list[place] as NodeInfo, // within the order
+    placeOf: (name: string) => {
+      last = order[last + 1] === name ? last + 1 : (places.get(name) ?? -1);
+      return last;
+    },
+  };
 }
 
 const orders = new WeakMap<readonly Zone[], readonly string[]>();

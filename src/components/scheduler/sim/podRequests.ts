@@ -16,15 +16,8 @@ export interface PodRequests {
 const NON_ZERO: Amounts = { cpu: 100, memory: 200 * 1024 * 1024 };
 
 const known = new WeakMap<Pod, PodRequests>();
-/** A search asks for one pod thousands of times. */
-let last: { readonly pod: Pod; readonly found: PodRequests } | undefined;
 
 export function requestsOf(pod: Pod): PodRequests {
-  if (last?.pod !== pod) last = { pod, found: remembered(pod) };
-  return last.found;
-}
-
-function remembered(pod: Pod): PodRequests {
   let found = known.get(pod);
   if (found === undefined) {
     const requests = summed(pod, {});
@@ -65,25 +58,17 @@ export function isExtended(resource: string): boolean {
   return resource.includes('/') && !resource.includes('kubernetes.io/');
 }
 
-/** Engines read a field that is spelled out much faster, and these two are read of every node for every pod. */
-export function amountOf(amounts: Amounts, resource: string): number {
-  if (resource === 'cpu') return amounts.cpu ?? 0;
-  return (resource === 'memory' ? amounts.memory : amounts[resource]) ?? 0;
-}
-
 export function plus(a: Amounts, b: Amounts, sign: 1 | -1 = 1): Amounts {
-  const sum: Record<string, number> = { ...a };
+  // Not spread: so all sums have one shape.
+  const sum: Record<string, number> = Object.assign({}, a);
   for (const name of Object.keys(b)) sum[name] = (sum[name] ?? 0) + sign * (b[name] ?? 0);
   return sum;
 }
 
 function amountsOf(list: ResourceList = {}): Amounts {
-  return Object.fromEntries(
-    Object.entries(list).map(([name, quantity]) => [
-      name,
-      name === 'cpu' ? milliValueOf(quantity) : unitsOf(quantity),
-    ]),
-  );
+  const amounts: Record<string, number> = {};
+  for (const name of Object.keys(list)) amounts[name] = name === 'cpu' ? milliValueOf(list[name]) : unitsOf(list[name]);
+  return amounts;
 }
 
 /**
@@ -91,25 +76,26 @@ function amountsOf(list: ResourceList = {}): Amounts {
  * have started by then. What is needed most at any time counts.
  */
 function summed({ spec }: Pod, missing: Amounts): Amounts {
-  // Where only a limit is written, the API server takes it for the request as well.
-  const ofContainer = ({ resources }: Container) => ({
-    ...missing,
-    ...amountsOf({ ...resources?.limits, ...resources?.requests }),
-  });
   let sidecars: Amounts = {};
   let starting: Amounts = {};
   for (const container of spec.initContainers ?? []) {
-    const own = plus(ofContainer(container), sidecars);
+    const own = plus(ofContainer(container, missing), sidecars);
     if (container.restartPolicy === 'Always') sidecars = own;
     starting = most(starting, own);
   }
-  const running = spec.containers.reduce((sum, one) => plus(sum, ofContainer(one)), sidecars);
+  const running = spec.containers.reduce((sum, one) => plus(sum, ofContainer(one, missing)), sidecars);
+  if ((spec.initContainers ?? spec.resources ?? spec.overhead) === undefined) return running;
   const ofPod = Object.fromEntries(
     Object.entries(amountsOf(spec.resources?.requests)).filter(
       ([name]) => name === 'cpu' || name === 'memory' || name.startsWith('hugepages-'),
     ),
   );
   return plus({ ...most(starting, running), ...ofPod }, amountsOf(spec.overhead));
+}
+
+/** Where only a limit is written, the API server takes it for the request as well. */
+function ofContainer({ resources }: Container, missing: Amounts): Amounts {
+  return Object.assign({}, missing, amountsOf(resources?.limits), amountsOf(resources?.requests));
 }
 
 function most(a: Amounts, b: Amounts): Amounts {

@@ -1,7 +1,8 @@
+import { usageOf } from '../nodeCache';
 import type { Pod } from '../../../../kube/types';
-import type { NodeInfo } from '../../types';
+import type { NodeInfo, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
-import { amountOf, isScalar, requestsOf } from '../podRequests';
+import { isScalar, requestsOf } from '../podRequests';
 
 interface BalancedArgs {
   readonly resources?: readonly { readonly name: string }[];
@@ -13,25 +14,28 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
   { resources = [] } = {},
 ) => {
   const names = resources.length > 0 ? resources.map(({ name }) => name) : ['cpu', 'memory'];
-  const scorerOf = (pod: Pod) => {
+  const scorerOf = (pod: Pod, snapshot: Snapshot) => {
     const wanted = names
-      .map((resource) => ({ resource, request: requestsOf(pod).requests[resource] ?? 0 }))
+      .map((resource) => ({ resource, usage: usageOf(snapshot, resource), request: requestsOf(pod).requests[resource] ?? 0 }))
       .filter(({ resource, request }) => request > 0 || !isScalar(resource));
+    const parts = wanted.map(() => 0);
     return {
-      score: (_pod: Pod, { allocatable, requested }: NodeInfo) => {
-        const parts: number[] = [];
-        for (const { resource, request } of wanted) {
-          const there = amountOf(allocatable, resource);
-          if (there > 0) parts.push(Math.min(1, (amountOf(requested, resource) + request) / there));
+      score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, place: number) => {
+        let count = 0;
+        for (const { usage, request } of wanted) {
+          const there = usage.allocatable[place] ?? 0;
+          if (there === 0) continue;
+          parts[count] = Math.min(1, ((usage.requested[place] ?? 0) + request) / there);
+          count += 1;
         }
-        return Math.trunc((1 - deviation(parts)) * BEST);
+        return Math.trunc((1 - deviation(count === parts.length ? parts : parts.slice(0, count))) * BEST);
       },
-      operands: (_pod: Pod, node: NodeInfo) =>
+      operands: (_pod: Pod, _node: NodeInfo, place: number) =>
         wanted
-          .map(({ resource, request }) => ({
+          .map(({ resource, request, usage }) => ({
             resource,
-            requested: amountOf(node.requested, resource) + request,
-            allocatable: amountOf(node.allocatable, resource),
+            requested: (usage.requested[place] ?? 0) + request,
+            allocatable: usage.allocatable[place] ?? 0,
           }))
           .filter(({ allocatable }) => allocatable > 0),
     };
@@ -39,10 +43,10 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
   return {
     name: 'NodeResourcesBalancedAllocation',
     // A pod that requests nothing would only make the nodes look as they are.
-    preScore: (pod) =>
-      names.some((name) => requestsOf(pod).requests[name]) ? scorerOf(pod) : 'skip',
+    preScore: (pod, _feasible, snapshot) =>
+      names.some((name) => requestsOf(pod).requests[name]) ? scorerOf(pod, snapshot) : 'skip',
     // For a profile that has switched its PreScore off.
-    score: (pod, node) => scorerOf(pod).score(pod, node),
+    score: (pod, node, snapshot, place) => scorerOf(pod, snapshot).score(pod, node, snapshot, place),
   };
 };
 

@@ -3,7 +3,7 @@ import { selects } from '../../../../kube/labelSelectors';
 import type { Node, Pod, PodAffinityTerm } from '../../../../kube/types';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
 import { BEST, extentOf, type PluginFactory, unresolvable, unschedulable } from '../framework';
-import { aggregated, finderOf, labelOf, mindsOthers, type Tally, tally } from '../nodeCache';
+import { aggregated, labelOf, mindsOthers, type Tally, tally } from '../nodeCache';
 
 interface InterPodAffinityArgs {
   /** What it is worth that a running pod requires the newcomer's company. */
@@ -28,14 +28,14 @@ export const interPodAffinity: PluginFactory<InterPodAffinityArgs> = (
     const count = counterOf(pod, snapshot);
     const all = aggregated(snapshot, { key: keyFor(pod, 'company'), empty: noCompany, count });
     if (!hasTerms && all().shunning.size === 0) return 'skip';
-    const find = finderOf(snapshot);
     const isOwnCompany = seeks(pod, pod, snapshot);
     return {
-      filter: (node) => {
+      filter: (node, place) => {
         // The node may be asked as it would be; then its own pods are looked at anew.
-        const here = find(node.name) === node ? all() : noCompany();
-        if (here !== all()) count(here, node, 1);
-        return refusalOf(pod, node, { all: all(), here, isOwnCompany });
+        const isKnown = place !== undefined || snapshot.nodes.get(node.name) === node;
+ const here = isKnown ? all() : noCompany();
+        if (!isKnown) count(here, node, 1);
+        return refusalOf(pod, { node, all: all(), here, isOwnCompany });
       },
     };
   },
@@ -191,34 +191,39 @@ function counterOf(pod: Pod, snapshot: Snapshot) {
   };
 }
 
-/** `here` speaks for the node itself, `all` for the others. */
-function refusalOf(
-  pod: Pod,
-  node: NodeInfo,
-  { all, here, isOwnCompany }: { all: Company; here: Company; isOwnCompany: boolean },
-): Refusal | null {
-  const find = (role: keyof Company, domain: string) => {
-    const own = here[role].get(domain)?.get(node.name);
-    const there = all[role].get(domain);
-    if (own === undefined && there !== undefined)
-      for (const [name, other] of there) if (name !== node.name) return other;
-    return own;
-  };
-  // Of pods that seek each other, one has to be the first.
-  const isFirst = () => {
-    if (!isOwnCompany || here.sought.size > 0) return false;
-    for (const domain of all.sought.keys()) if (find('sought', domain) !== undefined) return false;
-    return true;
-  };
+/** `here` speaks for the node that is asked, `all` for the others. */
+interface Around {
+  readonly node: NodeInfo;
+  readonly all: Company;
+  readonly here: Company;
+  readonly isOwnCompany: boolean;
+}
+
+function podIn({ node, all, here }: Around, role: keyof Company, domain: string): string | undefined {
+  const own = here[role].get(domain)?.get(node.name);
+  if (own !== undefined) return own;
+  for (const [name, other] of all[role].get(domain) ?? []) if (name !== node.name) return other;
+  return undefined;
+}
+
+/** Of pods that seek each other, one has to be the first. */
+function isFirst(around: Around): boolean {
+  if (!around.isOwnCompany || around.here.sought.size > 0) return false;
+  for (const domain of around.all.sought.keys()) if (podIn(around, 'sought', domain) !== undefined) return false;
+  return true;
+}
+
+function refusalOf(pod: Pod, around: Around): Refusal | null {
+  const { node } = around;
   for (const term of sought(pod)) {
     const domain = domainOf(node, term);
-    if (domain !== null && (find('sought', domain) !== undefined || isFirst())) continue;
+    if (domain !== null && (podIn(around, 'sought', domain) !== undefined || isFirst(around))) continue;
     const evidence = domain === null ? { missing: term.topologyKey } : { domain };
     return unresolvable("node(s) didn't match pod affinity rules", evidence);
   }
   for (const [role, reason] of APART)
     for (const domain of domainsOf(node)) {
-      const other = find(role, domain);
+      const other = podIn(around, role, domain);
       if (other !== undefined) return unschedulable(reason, { domain, pod: other });
     }
   return null;

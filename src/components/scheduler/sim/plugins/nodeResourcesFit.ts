@@ -1,9 +1,10 @@
+import { usageOf } from '../nodeCache';
 import { isSince } from '../../../../kube/release';
 import type { Node, Pod } from '../../../../kube/types';
 import type { Values } from '../../../explanation';
-import type { Amounts, NodeInfo } from '../../types';
+import type { Amounts, NodeInfo, Refusal, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
-import { allocatableOf, amountOf, isExtended, isScalar, requestsOf } from '../podRequests';
+import { allocatableOf, isExtended, isScalar, requestsOf } from '../podRequests';
 
 interface FitArgs {
   /** Extended resources that somebody else looks after; by name, or by what stands before the slash. */
@@ -39,6 +40,19 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
     isExtended(resource) &&
     (ignoredResources.includes(resource) ||
       ignoredResourceGroups.includes(resource.slice(0, resource.indexOf('/'))));
+    const filter = (pod: Pod, node: NodeInfo): Refusal | null => {
+      const short = shortages(pod, node).filter(({ resource }) => !isIgnored(resource));
+      if (short.length === 0) return null;
+      // Up to 1.33 it was tried in vain whether it helps to evict others.
+      const isHopeless = isSince(release, 34) && short.some(isTooMuch);
+      return {
+        code: isHopeless ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
+        reasons: short.map(({ resource }) =>
+          resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
+        ),
+        operands: short,
+      };
+    };
   return {
     name: 'NodeResourcesFit',
     wokenBy: [
@@ -61,26 +75,23 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
         },
       },
     ],
-    filter: (pod, node) => {
-      const all = shortages(pod, node);
-      if (all.length === 0) return null;
-      const short = all.filter(({ resource }) => !isIgnored(resource));
-      if (short.length === 0) return null;
-      // Up to 1.33 it was tried in vain whether it helps to evict others.
-      const isHopeless = isSince(release, 34) && short.some(isTooMuch);
-      return {
-        code: isHopeless ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
-        reasons: short.map(({ resource }) =>
-          resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
-        ),
-        operands: short,
-      };
+    preFilter: (pod, snapshot) => {
+      const hasRoom = roomFor(pod, snapshot);
+      return { filter: (node, place) => (place !== undefined && hasRoom(place) ? null : filter(pod, node)) };
     },
-    preScore: (pod) => scorerOf(pod, scoringStrategy),
+    // The kubelet asks it, too.
+    filter,
+    preScore: (pod, _feasible, snapshot) => scorerOf(pod, snapshot, scoringStrategy),
     // For a profile that has switched its PreScore off.
-    score: (pod, node) => scorerOf(pod, scoringStrategy).score(pod, node),
+    score: (pod, node, snapshot, place) => scorerOf(pod, snapshot, scoringStrategy).score(pod, node, snapshot, place),
   };
 };
+
+/** Most nodes have room, which is seen without looking at the nodes themselves. */
+function roomFor(pod: Pod, snapshot: Snapshot): (place: number) => boolean {
+  const needs = [{ resource: 'pods', request: 1 }, ...requestsOf(pod).needs].map(({ resource, request }) => ({ request, usage: usageOf(snapshot, resource) }));
+  return (place) => needs.every(({ request, usage }) => request <= (usage.allocatable[place] ?? 0) - (usage.requested[place] ?? 0));
+}
 
 type Shortage = Values & {
   readonly resource: string;
@@ -98,8 +109,8 @@ function shortages(
   if (pods.length >= (allocatable.pods ?? 0))
     short.push(shortage('pods', 1, pods.length, allocatable));
   for (const { resource, request } of requestsOf(pod).needs) {
-    const used = amountOf(requested, resource);
-    if (request > amountOf(allocatable, resource) - used)
+    const used = requested[resource] ?? 0;
+    if (request > (allocatable[resource] ?? 0) - used)
       short.push(shortage(resource, request, used, allocatable));
   }
   return short;
@@ -129,7 +140,7 @@ function hasGrown(pod: Pod, before: Amounts, after: Amounts): boolean {
 }
 
 /** Scores of the strategy's resources, by their weights (resource_allocation.go and its three scorers). */
-function scorerOf(pod: Pod, { type, resources = [], requestedToCapacityRatio }: ScoringStrategy) {
+function scorerOf(pod: Pod, snapshot: Snapshot, { type, resources = [], requestedToCapacityRatio }: ScoringStrategy) {
   const shape = requestedToCapacityRatio?.shape ?? [];
   const isShaped = type === 'RequestedToCapacityRatio';
   const rate = {
@@ -140,18 +151,18 @@ function scorerOf(pod: Pod, { type, resources = [], requestedToCapacityRatio }: 
   }[type];
   const wanted = (resources.length > 0 ? resources : CPU_AND_MEMORY)
     .map(({ name, weight }) => ({
-      resource: name,
+      resource: name, usage: usageOf(snapshot, name),
       weight: weight || 1,
       own: requestsOf(pod).nonZero[name] ?? 0,
     }))
     .filter(({ resource, own }) => own > 0 || !isScalar(resource));
-  const scored = (node: NodeInfo, operands?: Values[]) => {
+  const scored = (place: number, operands?: Values[]) => {
     let sum = 0;
     let weights = 0;
-    for (const { resource, weight, own } of wanted) {
-      const allocatable = amountOf(node.allocatable, resource);
+    for (const { resource, weight, own, usage } of wanted) {
+      const allocatable = usage.allocatable[place] ?? 0;
       if (allocatable === 0) continue;
-      const requested = amountOf(node.nonZeroRequested, resource) + own;
+      const requested = (usage.nonZeroRequested[place] ?? 0) + own;
       const score = rate(requested, allocatable);
       operands?.push({ strategy: type, resource, requested, allocatable, weight, score });
       // Along a shape, a resource without a score does not count at all.
@@ -163,10 +174,10 @@ function scorerOf(pod: Pod, { type, resources = [], requestedToCapacityRatio }: 
     return isShaped ? Math.round(sum / weights) : Math.trunc(sum / weights);
   };
   return {
-    score: (_pod: Pod, node: NodeInfo) => scored(node),
-    operands: (_pod: Pod, node: NodeInfo) => {
+    score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, place: number) => scored(place),
+    operands: (_pod: Pod, _node: NodeInfo, place: number) => {
       const operands: Values[] = [];
-      scored(node, operands);
+      scored(place, operands);
       return operands;
     },
   };

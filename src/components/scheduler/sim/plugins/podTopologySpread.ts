@@ -18,7 +18,7 @@ import {
   unresolvable,
   unschedulable,
 } from '../framework';
-import { aggregated, finderOf, labelOf, type Tally, tally } from '../nodeCache';
+import { aggregated, labelOf, type Tally, tally } from '../nodeCache';
 import { isWanted } from './nodeAffinity';
 import { untolerated } from './taintToleration';
 
@@ -201,9 +201,8 @@ function filterOf(pod: Pod, constraints: readonly Constraint[], snapshot: Snapsh
     const self = Number(chooses(constraint, pod, pod));
     return { constraint, counts, emptiest: emptiestIn(counts()), self };
   });
-  const find = finderOf(snapshot);
-  return (node: NodeInfo): Refusal | null => {
-    const known = find(node.name) ?? node;
+  return (node: NodeInfo, place?: number): Refusal | null => {
+    const known = place === undefined ? (snapshot.nodes.get(node.name) ?? node) : node;
     for (const { constraint, counts, emptiest, self } of counted) {
       const { topologyKey, maxSkew, minDomains = 1 } = constraint;
       const domain = labelOf(node, topologyKey);
