@@ -62,7 +62,10 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   for (let i = 0; i < worth.length && feasible.length < enough; i += 1) {
     const name = worth[(start + i) % worth.length] as string; // within the list
     const place = placeOf(name);
-    const refusal = promised.size > 0 && promised.has(name) ? filterBeside(asked, pod, at(place), snapshot) : filter(asked, pod, at(place), place);
+    const refusal =
+      promised.size > 0 && promised.has(name)
+        ? filterBeside(asked, pod, at(place), snapshot)
+        : filter(asked, pod, at(place), place);
     if (refusal === null) feasible.push(name);
     else refusals.push(refusal);
   }
@@ -147,7 +150,12 @@ function filterBeside(
 }
 
 /** The first plugin that refuses a node speaks for all. */
-function filter(asked: readonly Asked[], pod: Pod, node: NodeInfo, place?: number): NodeRefusal | null {
+function filter(
+  asked: readonly Asked[],
+  pod: Pod,
+  node: NodeInfo,
+  place?: number,
+): NodeRefusal | null {
   for (const plugin of asked) {
     const refusal = plugin.filter(pod, node, place);
     if (refusal === null) continue;
@@ -192,7 +200,9 @@ export function scoreNodes(
     const node = nodes[i] as NodeInfo; // within the list
     const plugins = columns.map(({ plugin, weight, raw, scores, scorer }) => {
       const one = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
-      return isWatched ? { ...one, operands: scorer.operands?.(pod, node, places[i] ?? 0) ?? [] } : one;
+      return isWatched
+        ? { ...one, operands: scorer.operands?.(pod, node, places[i] ?? 0) ?? [] }
+        : one;
     });
     return { node: node.name, plugins, total: totals[i] ?? 0 };
   });

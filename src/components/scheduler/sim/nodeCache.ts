@@ -43,7 +43,12 @@ export function withPod(info: NodeInfo, pod: Pod): NodeInfo {
 }
 
 export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
-  return counted(info, info.pods.filter((one) => one !== pod), pod, -1);
+  return counted(
+    info,
+    info.pods.filter((one) => one !== pod),
+    pod,
+    -1,
+  );
 }
 
 /** Field by field, so that all have one shape for the engine. */

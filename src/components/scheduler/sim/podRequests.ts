@@ -67,7 +67,8 @@ export function plus(a: Amounts, b: Amounts, sign: 1 | -1 = 1): Amounts {
 
 function amountsOf(list: ResourceList = {}): Amounts {
   const amounts: Record<string, number> = {};
-  for (const name of Object.keys(list)) amounts[name] = name === 'cpu' ? milliValueOf(list[name]) : unitsOf(list[name]);
+  for (const name of Object.keys(list))
+    amounts[name] = name === 'cpu' ? milliValueOf(list[name]) : unitsOf(list[name]);
   return amounts;
 }
 
@@ -83,7 +84,10 @@ function summed({ spec }: Pod, missing: Amounts): Amounts {
     if (container.restartPolicy === 'Always') sidecars = own;
     starting = most(starting, own);
   }
-  const running = spec.containers.reduce((sum, one) => plus(sum, ofContainer(one, missing)), sidecars);
+  const running = spec.containers.reduce(
+    (sum, one) => plus(sum, ofContainer(one, missing)),
+    sidecars,
+  );
   if ((spec.initContainers ?? spec.resources ?? spec.overhead) === undefined) return running;
   const ofPod = Object.fromEntries(
     Object.entries(amountsOf(spec.resources?.requests)).filter(

@@ -1,7 +1,7 @@
-import { usageOf } from '../nodeCache';
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
+import { usageOf } from '../nodeCache';
 import { isScalar, requestsOf } from '../podRequests';
 
 interface BalancedArgs {
@@ -16,7 +16,11 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
   const names = resources.length > 0 ? resources.map(({ name }) => name) : ['cpu', 'memory'];
   const scorerOf = (pod: Pod, snapshot: Snapshot) => {
     const wanted = names
-      .map((resource) => ({ resource, usage: usageOf(snapshot, resource), request: requestsOf(pod).requests[resource] ?? 0 }))
+      .map((resource) => ({
+        resource,
+        usage: usageOf(snapshot, resource),
+        request: requestsOf(pod).requests[resource] ?? 0,
+      }))
       .filter(({ resource, request }) => request > 0 || !isScalar(resource));
     const parts = wanted.map(() => 0);
     return {
@@ -28,7 +32,9 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
           parts[count] = Math.min(1, ((usage.requested[place] ?? 0) + request) / there);
           count += 1;
         }
-        return Math.trunc((1 - deviation(count === parts.length ? parts : parts.slice(0, count))) * BEST);
+        return Math.trunc(
+          (1 - deviation(count === parts.length ? parts : parts.slice(0, count))) * BEST,
+        );
       },
       operands: (_pod: Pod, _node: NodeInfo, place: number) =>
         wanted
@@ -46,7 +52,8 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
     preScore: (pod, _feasible, snapshot) =>
       names.some((name) => requestsOf(pod).requests[name]) ? scorerOf(pod, snapshot) : 'skip',
     // For a profile that has switched its PreScore off.
-    score: (pod, node, snapshot, place) => scorerOf(pod, snapshot).score(pod, node, snapshot, place),
+    score: (pod, node, snapshot, place) =>
+      scorerOf(pod, snapshot).score(pod, node, snapshot, place),
   };
 };
 

@@ -33,7 +33,7 @@ export const interPodAffinity: PluginFactory<InterPodAffinityArgs> = (
       filter: (node, place) => {
         // The node may be asked as it would be; then its own pods are looked at anew.
         const isKnown = place !== undefined || snapshot.nodes.get(node.name) === node;
- const here = isKnown ? all() : noCompany();
+        const here = isKnown ? all() : noCompany();
         if (!isKnown) count(here, node, 1);
         return refusalOf(pod, { node, all: all(), here, isOwnCompany });
       },
@@ -199,7 +199,11 @@ interface Around {
   readonly isOwnCompany: boolean;
 }
 
-function podIn({ node, all, here }: Around, role: keyof Company, domain: string): string | undefined {
+function podIn(
+  { node, all, here }: Around,
+  role: keyof Company,
+  domain: string,
+): string | undefined {
   const own = here[role].get(domain)?.get(node.name);
   if (own !== undefined) return own;
   for (const [name, other] of all[role].get(domain) ?? []) if (name !== node.name) return other;
@@ -209,7 +213,8 @@ function podIn({ node, all, here }: Around, role: keyof Company, domain: string)
 /** Of pods that seek each other, one has to be the first. */
 function isFirst(around: Around): boolean {
   if (!around.isOwnCompany || around.here.sought.size > 0) return false;
-  for (const domain of around.all.sought.keys()) if (podIn(around, 'sought', domain) !== undefined) return false;
+  for (const domain of around.all.sought.keys())
+    if (podIn(around, 'sought', domain) !== undefined) return false;
   return true;
 }
 
@@ -217,7 +222,8 @@ function refusalOf(pod: Pod, around: Around): Refusal | null {
   const { node } = around;
   for (const term of sought(pod)) {
     const domain = domainOf(node, term);
-    if (domain !== null && (podIn(around, 'sought', domain) !== undefined || isFirst(around))) continue;
+    if (domain !== null && (podIn(around, 'sought', domain) !== undefined || isFirst(around)))
+      continue;
     const evidence = domain === null ? { missing: term.topologyKey } : { domain };
     return unresolvable("node(s) didn't match pod affinity rules", evidence);
   }

@@ -1,9 +1,9 @@
-import { usageOf } from '../nodeCache';
 import { isSince } from '../../../../kube/release';
 import type { Node, Pod } from '../../../../kube/types';
 import type { Values } from '../../../explanation';
 import type { Amounts, NodeInfo, Refusal, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
+import { usageOf } from '../nodeCache';
 import { allocatableOf, isExtended, isScalar, requestsOf } from '../podRequests';
 
 interface FitArgs {
@@ -40,19 +40,19 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
     isExtended(resource) &&
     (ignoredResources.includes(resource) ||
       ignoredResourceGroups.includes(resource.slice(0, resource.indexOf('/'))));
-    const filter = (pod: Pod, node: NodeInfo): Refusal | null => {
-      const short = shortages(pod, node).filter(({ resource }) => !isIgnored(resource));
-      if (short.length === 0) return null;
-      // Up to 1.33 it was tried in vain whether it helps to evict others.
-      const isHopeless = isSince(release, 34) && short.some(isTooMuch);
-      return {
-        code: isHopeless ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
-        reasons: short.map(({ resource }) =>
-          resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
-        ),
-        operands: short,
-      };
+  const filter = (pod: Pod, node: NodeInfo): Refusal | null => {
+    const short = shortages(pod, node).filter(({ resource }) => !isIgnored(resource));
+    if (short.length === 0) return null;
+    // Up to 1.33 it was tried in vain whether it helps to evict others.
+    const isHopeless = isSince(release, 34) && short.some(isTooMuch);
+    return {
+      code: isHopeless ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
+      reasons: short.map(({ resource }) =>
+        resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
+      ),
+      operands: short,
     };
+  };
   return {
     name: 'NodeResourcesFit',
     wokenBy: [
@@ -77,20 +77,29 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
     ],
     preFilter: (pod, snapshot) => {
       const hasRoom = roomFor(pod, snapshot);
-      return { filter: (node, place) => (place !== undefined && hasRoom(place) ? null : filter(pod, node)) };
+      return {
+        filter: (node, place) => (place !== undefined && hasRoom(place) ? null : filter(pod, node)),
+      };
     },
     // The kubelet asks it, too.
     filter,
     preScore: (pod, _feasible, snapshot) => scorerOf(pod, snapshot, scoringStrategy),
     // For a profile that has switched its PreScore off.
-    score: (pod, node, snapshot, place) => scorerOf(pod, snapshot, scoringStrategy).score(pod, node, snapshot, place),
+    score: (pod, node, snapshot, place) =>
+      scorerOf(pod, snapshot, scoringStrategy).score(pod, node, snapshot, place),
   };
 };
 
 /** Most nodes have room, which is seen without looking at the nodes themselves. */
 function roomFor(pod: Pod, snapshot: Snapshot): (place: number) => boolean {
-  const needs = [{ resource: 'pods', request: 1 }, ...requestsOf(pod).needs].map(({ resource, request }) => ({ request, usage: usageOf(snapshot, resource) }));
-  return (place) => needs.every(({ request, usage }) => request <= (usage.allocatable[place] ?? 0) - (usage.requested[place] ?? 0));
+  const needs = [{ resource: 'pods', request: 1 }, ...requestsOf(pod).needs].map(
+    ({ resource, request }) => ({ request, usage: usageOf(snapshot, resource) }),
+  );
+  return (place) =>
+    needs.every(
+      ({ request, usage }) =>
+        request <= (usage.allocatable[place] ?? 0) - (usage.requested[place] ?? 0),
+    );
 }
 
 type Shortage = Values & {
@@ -140,7 +149,11 @@ function hasGrown(pod: Pod, before: Amounts, after: Amounts): boolean {
 }
 
 /** Scores of the strategy's resources, by their weights (resource_allocation.go and its three scorers). */
-function scorerOf(pod: Pod, snapshot: Snapshot, { type, resources = [], requestedToCapacityRatio }: ScoringStrategy) {
+function scorerOf(
+  pod: Pod,
+  snapshot: Snapshot,
+  { type, resources = [], requestedToCapacityRatio }: ScoringStrategy,
+) {
   const shape = requestedToCapacityRatio?.shape ?? [];
   const isShaped = type === 'RequestedToCapacityRatio';
   const rate = {
@@ -151,7 +164,8 @@ function scorerOf(pod: Pod, snapshot: Snapshot, { type, resources = [], requeste
   }[type];
   const wanted = (resources.length > 0 ? resources : CPU_AND_MEMORY)
     .map(({ name, weight }) => ({
-      resource: name, usage: usageOf(snapshot, name),
+      resource: name,
+      usage: usageOf(snapshot, name),
       weight: weight || 1,
       own: requestsOf(pod).nonZero[name] ?? 0,
     }))
