@@ -31,11 +31,15 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
+/** Only for runs that have an expression, and for whoever types one. */
+const CEL = { name: 'library-cel', test: /node_modules\/@marcbachmann\/cel-js\//, priority: 6 };
+
 /**
  * What is needed together is one file, with everything that it imports and no group above has: on a far line every
  * small file costs as much as a large one.
  */
 const VISITS = [
+  CEL,
   { name: 'library-yaml', test: /node_modules\/yaml\//, priority: 6 },
   { name: 'first', test: /app\/first\.ts$/, priority: 5 },
   // With what home shares with the other pages, so that it fetches nothing of them.
@@ -101,7 +105,7 @@ export default defineConfig({
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       output: {
-        codeSplitting: { groups: [{ name: 'thread', test: /player\/worker\.ts$/ }] },
+        codeSplitting: { groups: [CEL, { name: 'thread', test: /player\/worker\.ts$/ }] },
         // `npm run size` asks whose they are.
         chunkFileNames: ({ facadeModuleId }) =>
           `assets/${/components\/(\w+)\/part\.ts$/.exec(facadeModuleId ?? '')?.[1] ?? '[name]'}-[hash].js`,

@@ -4,8 +4,7 @@ import {
   findFeasibleNodes,
   gateOf,
   giveUp,
-  prioritize,
-  tiedIn,
+  scoreNodes,
 } from '../../../src/components/scheduler/sim/algorithm';
 import { textOf } from '../../../src/components/scheduler/sim/fitError';
 import type { PluginFactory } from '../../../src/components/scheduler/sim/framework';
@@ -199,7 +198,7 @@ function refusalOf(
 function scored(given: Case): object {
   const snapshot = snapshotIn(given);
   const feasible = snapshot.order.filter((node) => !given.infeasibleNodes?.includes(node));
-  const scores = prioritize(aloneIn(given), given.pod, feasible, snapshot);
+  const { scores } = scoreNodes(aloneIn(given), given.pod, feasible, { snapshot, isWatched: true });
   if (scores.every(({ plugins }) => plugins.length === 0)) return { skip: true };
   return { scores: Object.fromEntries(scores.map(({ node, total }) => [node, total])) };
 }
@@ -285,8 +284,8 @@ function cycled(given: Case): CaseFailure | null {
   const snapshot = snapshotIn(given);
   const found = findFeasibleNodes(profile, pod, snapshot);
   const isFound = found.feasible.length > 0;
-  const scores =
-    found.feasible.length > 1 ? prioritize(profile, pod, found.feasible, snapshot) : [];
+  const several = found.feasible.length > 1 ? found.feasible : [];
+  const { scores, tied } = scoreNodes(profile, pod, several, { snapshot, isWatched: true });
   const { wording, preemption } = isFound
     ? { wording: undefined, preemption: null }
     : giveUp(profile, pod, snapshot, found);
@@ -305,7 +304,7 @@ function cycled(given: Case): CaseFailure | null {
     message: wording && textOf(wording),
     pluginScores: perPlugin,
     totals: Object.fromEntries(scores.map(({ node, total }) => [node, total])),
-    selectedAnyOf: scores.length > 0 ? inOrder(tiedIn(scores)) : found.feasible,
+    selectedAnyOf: scores.length > 0 ? inOrder(tied) : found.feasible,
   };
   function inOrder(names: readonly string[]): readonly string[] {
     return snapshot.order.filter((node) => names.includes(node));

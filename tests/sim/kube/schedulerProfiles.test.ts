@@ -4,7 +4,7 @@ import {
   pluginsAt,
   type WrittenProfile,
 } from '../../../src/components/scheduler/configuration';
-import { profileOf } from '../../../src/components/scheduler/sim/plugins';
+import { PLUGINS, profileOf } from '../../../src/components/scheduler/sim/plugins';
 import type { KubeEvent, Lease, Pod } from '../../../src/kube/types';
 import { pathText, readDocument } from '../../../src/scenario/read';
 import { KubeCluster } from '../../support/kubeCluster';
@@ -66,6 +66,37 @@ it.each([
   cluster.for(1);
   const pods = cluster.stored<Pod>('/registry/pods/');
   expect(pods.filter(({ status }) => status?.reason === 'OutOfcpu')).toHaveLength(rejected);
+});
+
+it('a victim hears of it from the profile of the pod that takes its place', () => {
+  const cluster = two.fork();
+  const spec = { priorityClassName: 'system-cluster-critical', schedulerName: 'packer' };
+  create(cluster, 'vital', { ...spec, nodeSelector: { 'kubernetes.io/hostname': 'node-a' } }, '4');
+  const mark = () =>
+    cluster
+      .stored<Pod>('/registry/pods/default/db')[0]
+      ?.status.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  cluster.untilTrue(() => mark() !== undefined, 2);
+  expect(mark()?.message).toBe('packer: preempting to accommodate a higher priority pod');
+  cluster.for(0.5);
+  const told = eventsOf(cluster, 'db').find(({ reason }) => reason === 'Preempted');
+  expect(told?.reportingComponent).toBe('packer');
+});
+
+it('a pod passes the extension points in their order, in three events', () => {
+  const cluster = two.fork();
+  place(cluster, 'web');
+  const notes = cluster.events.flatMap((event) => event.notes).filter(({ data }) => data.through);
+  expect(notes.map(({ data }) => String(data.through))).toEqual([
+    'PreFilter,Filter',
+    'PreScore,Score',
+    'NormalizeScore,Reserve,Permit,idle',
+  ]);
+});
+
+it('documents can name each plugin, and no other', () => {
+  const names = [...PLUGINS.map((make) => make(RELEASE).name), 'DefaultBinder'];
+  expect(names.sort()).toEqual(extending('multiPoint').sort());
 });
 
 it('a reconfigured scheduler releases its lease, and works by the new rules without waiting for it', () => {

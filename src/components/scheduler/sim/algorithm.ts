@@ -251,21 +251,6 @@ function placesOfBest(totals: readonly number[], count: number): readonly number
   return best;
 }
 
-/** All scores, for somebody who watches. */
-export function prioritize(
-  profile: Profile,
-  pod: Pod,
-  feasible: readonly string[],
-  snapshot: Snapshot,
-): readonly NodeScore[] {
-  return scoreNodes(profile, pod, feasible, { snapshot, isWatched: true }).scores;
-}
-
-/** Nodes that share the highest total. */
-export function tiedIn(scores: readonly NodeScore[]): readonly string[] {
-  return scores.filter(({ total }) => total === scores[0]?.total).map(({ node }) => node);
-}
-
 /** What becomes of a pod that fits nowhere: whether others leave for it, and what its event says. */
 export function giveUp(
   profile: Profile,
