@@ -53,7 +53,7 @@ async function once(nodes: number) {
   return { seconds, events: history.length - before };
 }
 
-function atRest(nodes: number) {
+export function atRest(nodes: number) {
   const labels = { app: 'web' };
   const read = readDocument({
     apiVersion: 'orrery/v1',

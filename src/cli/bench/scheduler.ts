@@ -1,4 +1,3 @@
-import * as v from 'valibot';
 import { scheduler } from '../../components/scheduler/part';
 import { reviewOf, snapshotFrom } from '../../components/scheduler/review';
 import { findFeasibleNodes, giveUp, scoreNodes } from '../../components/scheduler/sim/algorithm';
@@ -9,11 +8,11 @@ import { profileOf } from '../../components/scheduler/sim/plugins';
 import { clockOf, type SchedulerTurn, set } from '../../components/scheduler/sim/schedulerTurn';
 import { addPod, popPod } from '../../components/scheduler/sim/schedulingQueue';
 import type { NodeCache, SchedulerState } from '../../components/scheduler/types';
-import { cluster, clusterOf, kubernetes } from '../../components/schema';
 import { assert } from '../../kernel/assert';
 import { keyOf } from '../../kube/api';
 import type { Answer } from '../../kube/client/apiClient';
 import type { Node, Pod } from '../../kube/types';
+import { atRest } from './kubernetes';
 import { cpuSeconds, type Figures, quantile, rounded } from './measure';
 import { machineSpeed } from './raft';
 
@@ -40,8 +39,7 @@ const APART = {
 export async function benchScheduler(): Promise<Figures> {
   const speed = await machineSpeed();
   const [raft = 0] = Object.values(speed).map(Number);
-  const spec = clusterOf(v.parse(cluster, { nodes: 0 }), v.parse(v.object(kubernetes), {}));
-  const founded = scheduler.found(spec, 42, [])[0]?.state as SchedulerState; // the only one
+  const founded = scheduler.found(atRest(0).cluster, 42, [])[0]?.state as SchedulerState; // the only one
   const nodes = Array.from({ length: NODES }, (_, i) => nodeOf(i));
   const running = Array.from({ length: RUNNING }, (_, i) =>
     podOf('old', i, `${100 + (i % 7) * 100}m`, { nodeName: `node-${i % NODES}` }),
