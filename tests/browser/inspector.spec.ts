@@ -242,3 +242,18 @@ for (const size of SIZES) {
     if (size.name !== 'phone') await expectAccessible(page);
   });
 }
+
+test("the scheduler's card marks a mistake in an expression, and restarts it with a sound one", async ({ page }) => {
+  await open(page, '#/s/replicas-heal?lang=en&t=3s&f=scheduler/scheduler');
+  await page.getByText('How default-scheduler scores').click();
+  const restart = page.getByRole('button', { name: 'Restart with these' });
+  await page.getByLabel('Your own score').fill('size(node.lables)');
+  await expect(page.locator('.scoring-form mark')).toContainText('lables');
+  await expect(restart).toBeDisabled();
+  await page.getByLabel('Examples').selectOption('fewest pods');
+  await restart.click();
+  await expect(page).toHaveURL(/&a=/);
+  // It is what the scheduler's file says now, and so no change any more.
+  await expect(restart).toBeDisabled();
+  await expect(page.getByLabel('Your own score')).toHaveValue(/size\(node\.pods\)/);
+});

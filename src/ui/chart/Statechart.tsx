@@ -25,6 +25,8 @@ interface StatechartProps {
   readonly lang: 'en' | 'ko';
   /** While the run plays only states are true: nobody asks the guards. */
   readonly isStill: boolean;
+  /** For a machine that is one long way: its states mean little without their order. */
+  readonly opensWhole?: boolean;
   /** Sets an event of the machine off. Only for what is enabled and may be set off by hand. */
   onFire(event: string): void;
 }
@@ -33,12 +35,12 @@ interface StatechartProps {
  * The machine that runs, drawn: how it came to where it is, what could happen next and what forbids the rest.
  * The whole machine, with every transition written out, is one button away.
  */
-export default function StatechartFigure({ chart, lang, isStill, onFire }: StatechartProps) {
+export default function StatechartFigure({ chart, lang, isStill, onFire, opensWhole = false }: StatechartProps) {
   const say = texts[lang];
   const figure = useRef<HTMLElement>(null);
   const svg = useRef<SVGSVGElement>(null);
   const width = useRoom(figure);
-  const [isWhole, setWhole] = useState(false);
+  const [isWhole, setWhole] = useState(opensWhole);
   const [selected, setSelected] = useState<string | null>(null);
   const { marks, isFailed, retry } = useMarks(chart, width, isWhole);
   const now = useMemo(() => nowOf(chart, selected, isStill, say), [chart, selected, isStill, say]);

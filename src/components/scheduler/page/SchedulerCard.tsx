@@ -103,7 +103,7 @@ function Cycle({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView 
   const chart = useChart(id, `${status} ${cycle?.phase}`);
   // Nothing of it can be set off by hand.
   return (
-    chart && <StatechartFigure chart={chart} lang={lang} isStill={isStill} onFire={() => {}} />
+    chart && <StatechartFigure opensWhole chart={chart} lang={lang} isStill={isStill} onFire={() => {}} />
   );
 }
 

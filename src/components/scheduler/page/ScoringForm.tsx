@@ -18,8 +18,10 @@ import './scoringForm.css';
 export const EXAMPLES = {
   subnet: `pods.exists(p,
   p.labels.?app.orValue('') == 'db' &&
-  nodes[p.nodeName].labels.?subnet.orValue(p.nodeName)
-    == node.labels.?subnet.orValue(node.name)
+  nodes[p.nodeName].labels.?subnet
+    .orValue(p.nodeName) ==
+  node.labels.?subnet
+    .orValue(node.name)
 ) ? 100 : 0`,
   fewest: 'max(0, 100 - 10 * size(node.pods))',
   fullest: 'min(100, 100 * node.requested.cpu / max(1, node.allocatable.cpu))',
@@ -60,6 +62,7 @@ export function ScoringForm({ target, profile }: { target: string; profile: Writ
 
   return (
     <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
+      <ExpressionField source={expression} verdict={verdict} onChange={setExpression} />
       {[...weights].map(([name, weight]) => (
         <label key={name}>
           <span lang="en">{name}</span>×
@@ -86,7 +89,6 @@ export function ScoringForm({ target, profile }: { target: string; profile: Writ
           ))}
         </select>
       </label>
-      <ExpressionField source={expression} verdict={verdict} onChange={setExpression} />
       <button
         type="submit"
         className="btn"
@@ -139,7 +141,7 @@ function ExpressionField(props: {
       <textarea
         id={id}
         className="mono"
-        rows={source === '' ? 2 : 7}
+        rows={Math.max(3, source.split('\n').length)}
         value={source}
         maxLength={LONGEST_EXPRESSION}
         autoCapitalize="off"
