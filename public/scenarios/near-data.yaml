@@ -155,7 +155,7 @@ closing:
     en: "Fill zone b, and make the preference a requirement."
     ko: "존 b를 채우고 바람을 필수로 바꿔 보세요."
   deeds:
-    - label: { en: "Turn zone b on and fill it", ko: "존 b 켜고 채우기" }
+    - label: { en: "Zone b on, full, and required", ko: "존 b를 켜서 채우고 필수로 하기" }
       actions:
         - { do: power, zone: b, to: "on" }
         - do: apply
@@ -167,10 +167,6 @@ closing:
                 nodeName: node-b1
                 containers:
                   - { name: mail, image: "mail:1", resources: { requests: { cpu: 1 } } }
-    - label: { en: "Add a web that requires it", ko: "필수로 적은 web 넣기" }
-      actions:
-        - do: apply
-          objects:
             - apiVersion: v1
               kind: Pod
               metadata: { name: web-3 }

@@ -191,8 +191,8 @@ closing:
     en: "Requests decide. Limits take no part."
     ko: "request가 정해요. limit은 끼지 않아요."
   challenge:
-    en: "Give every pod the request it really uses."
-    ko: "파드마다 실제로 쓰는 만큼만 요청하게 해 보세요."
+    en: "Give every pod the request it really uses. “Packing” shows the room."
+    ko: "파드마다 실제로 쓰는 만큼만 요청하게 해 보세요. 남는 자리는 “빈자리”에서 보여요."
   deeds:
     - label: { en: "Replace the three large ones", ko: "큰 파드 셋 바꾸기" }
       actions:

@@ -48,8 +48,8 @@ test.each([
 ])('the challenge of %s leads where it should', (id, wanted) => {
   const { scenario, history } = lesson(id);
   const end = resolveMoment(history, scenario.lesson.at(-1)?.stop ?? { at: 0 })?.at ?? 0;
-  const done = scenario.closing?.deeds.flatMap(({ actions }, i) =>
-    actions.map((action) => ({ at: end + 1 + i * 2_000_000, action })),
+  const done = scenario.closing?.deeds.flatMap(({ actions }) =>
+    actions.map((action) => ({ at: end + 1, action })),
   );
   const outcome = endOf(scenario, done);
   for (const [path, value] of Object.entries(wanted))

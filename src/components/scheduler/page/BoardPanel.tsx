@@ -181,6 +181,12 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
       {attempts.length === 0 && pod.spec.nodeName && (
         <p className="board-note">{words.cameBound(pod.spec.nodeName)}</p>
       )}
+      {pod.status.phase === 'Failed' && pod.status.reason && (
+        <p className="board-note">
+          {words.failedThere} <b className="mono">{pod.status.reason}</b>{' '}
+          <span className="mono">{pod.status.message}</span>
+        </p>
+      )}
       {tab === 'matrix' && (
         <MatrixTab {...asked} event={tried?.event} before={attempts[index - 1]?.event} />
       )}

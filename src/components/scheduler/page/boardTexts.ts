@@ -29,6 +29,7 @@ export const boardTexts = {
     goTo: (time: string) => `go to ${time}`,
     ofNobody: (name: string) =>
       `No scheduler is called ${name}: the pod stays Pending, without any event. Here the default profile judges it.`,
+    failedThere: 'It got its node, and failed there:',
     cameBound: (node: string) => `No scheduler of this run chose ${node} for it.`,
     untried: 'It has not been tried. This is what a search would find now.',
     found: (feasible: number, asked: number, node: string) =>
@@ -122,6 +123,7 @@ export const boardTexts = {
     goTo: (time: string) => `${time} 시점으로`,
     ofNobody: (name: string) =>
       `이름이 ${name}인 스케줄러가 없어서 이벤트도 없이 Pending으로 남아요. 여기서는 기본 프로파일로 판정해요.`,
+    failedThere: '노드는 받았지만 거기서 실패했어요:',
     cameBound: (node: string) => `노드(${node})를 고른 것은 이 실행의 스케줄러가 아니에요.`,
     untried: '시도한 적이 없어요. 지금 찾는다면 나올 결과예요.',
     found: (feasible: number, asked: number, node: string) =>
