@@ -2,12 +2,12 @@ import type { Micros } from '../../../kernel/types';
 import { isEnabled, isSince } from '../../../kube/release';
 import type { Container, Pod } from '../../../kube/types';
 import type { Backoff, Round, Why } from '../types';
-import { beginAsking } from './asking';
 import { environmentError } from './configMaps';
 import { newestOf, withContainer } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, runtimeOf, say, setMachine, workerOf } from './kubeletTurn';
 import { tendNode } from './nodeStatus';
+import { beginAsking } from './podTalk';
 import {
   fullReference,
   knownImage,

@@ -323,7 +323,7 @@ export const usageTexts = {
     likes: {
       LeastAllocated: 'likes empty nodes',
       MostAllocated: 'likes full nodes',
-      RequestedToCapacityRatio: '',
+      RequestedToCapacityRatio: 'has its own curve',
     },
     used: (used: number, all: string) => `used: ${used} of ${all}`,
     promised: (sum: number, all: string) => `promised: ${sum} of ${all}`,
@@ -349,7 +349,7 @@ export const usageTexts = {
     likes: {
       LeastAllocated: '빈 노드를 좋아함',
       MostAllocated: '찬 노드를 좋아함',
-      RequestedToCapacityRatio: '',
+      RequestedToCapacityRatio: '자기 곡선을 따름',
     },
     used: (used: number, all: string) => `사용: ${all} 중 ${used}`,
     promised: (sum: number, all: string) => `약속: ${all} 중 ${sum}`,
