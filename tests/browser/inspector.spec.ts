@@ -243,7 +243,9 @@ for (const size of SIZES) {
   });
 }
 
-test("the scheduler's card marks a mistake in an expression, and restarts it with a sound one", async ({ page }) => {
+test("the scheduler's card marks a mistake in an expression, and restarts it with a sound one", async ({
+  page,
+}) => {
   await open(page, '#/s/replicas-heal?lang=en&t=3s&f=scheduler/scheduler');
   await page.getByText('How default-scheduler scores').click();
   const restart = page.getByRole('button', { name: 'Restart with these' });

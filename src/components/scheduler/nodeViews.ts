@@ -1,9 +1,9 @@
 import { keyOf } from '../../kube/api';
 import { milliValueOf, unitsOf } from '../../kube/quantity';
 import type { Pod } from '../../kube/types';
-import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './configuration';
 import { distinctRefusals } from './refusalWords';
 import { reviewOf } from './review';
+import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './schedulerConfig';
 import { longestOf, type Named, ranked, type Shelf, shelve, ZONE } from './sheet';
 import type { Spread } from './sim/framework';
 import { labelOf } from './sim/nodeCache';

@@ -2,7 +2,7 @@ import { SortedMap } from '../../kernel/sortedMap';
 import { keyOf } from '../../kube/api';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { ClusterWorld, Past } from '../contract';
-import { schedulerNameOf } from './configuration';
+import { schedulerNameOf } from './schedulerConfig';
 import {
   filterFor,
   findFeasibleNodes,

@@ -13,7 +13,7 @@ import {
   STRATEGIES,
   schedulerNameOf,
   under,
-} from './configuration';
+} from './schedulerConfig';
 import type { SchedulerSpec } from './types';
 import { expression, HEAVIEST } from './verbs';
 

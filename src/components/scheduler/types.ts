@@ -8,7 +8,7 @@ import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { Values } from '../explanation';
-import type { Configuration } from './configuration';
+import type { Configuration } from './schedulerConfig';
 
 /** kube-scheduler: it finds a node for each pod that has none. */
 

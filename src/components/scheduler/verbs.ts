@@ -9,7 +9,7 @@ import {
   schedulerNameOf,
   type Tuning,
   tuned,
-} from './configuration';
+} from './schedulerConfig';
 
 export const HEAVIEST = 1_000_000;
 export const LONGEST_EXPRESSION = 2_000;

@@ -35,7 +35,13 @@ interface StatechartProps {
  * The machine that runs, drawn: how it came to where it is, what could happen next and what forbids the rest.
  * The whole machine, with every transition written out, is one button away.
  */
-export default function StatechartFigure({ chart, lang, isStill, onFire, opensWhole = false }: StatechartProps) {
+export default function StatechartFigure({
+  chart,
+  lang,
+  isStill,
+  onFire,
+  opensWhole = false,
+}: StatechartProps) {
   const say = texts[lang];
   const figure = useRef<HTMLElement>(null);
   const svg = useRef<SVGSVGElement>(null);

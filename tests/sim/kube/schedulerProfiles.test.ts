@@ -3,7 +3,7 @@ import {
   extending,
   pluginsAt,
   type WrittenProfile,
-} from '../../../src/components/scheduler/configuration';
+} from '../../../src/components/scheduler/schedulerConfig';
 import { PLUGINS, profileOf } from '../../../src/components/scheduler/sim/plugins';
 import type { KubeEvent, Lease, Pod } from '../../../src/kube/types';
 import { pathText, readDocument } from '../../../src/scenario/read';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_CONFIGURATION } from '../../../src/components/scheduler/configuration';
+import { DEFAULT_CONFIGURATION } from '../../../src/components/scheduler/schedulerConfig';
 import { nodeEvents } from '../../../src/components/scheduler/sim/clusterEvents';
 import {
   addPod,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { tuned, type WrittenProfile } from '../../../src/components/scheduler/configuration';
 import { EXAMPLES } from '../../../src/components/scheduler/page/ScoringForm';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
+import { tuned, type WrittenProfile } from '../../../src/components/scheduler/schedulerConfig';
 import { scoreNodes } from '../../../src/components/scheduler/sim/algorithm';
 import { profileOf } from '../../../src/components/scheduler/sim/plugins';
 import type { KubeObject, Pod } from '../../../src/kube/types';

@@ -5,7 +5,7 @@ import { part } from '../../../ui/later';
 import { printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import { short } from '../../explanation';
-import { schedulerNameOf } from '../configuration';
+import { schedulerNameOf } from '../schedulerConfig';
 import type { QueuePart, SchedulerView } from '../types';
 import { ScoringForm } from './ScoringForm';
 
@@ -103,7 +103,9 @@ function Cycle({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView 
   const chart = useChart(id, `${status} ${cycle?.phase}`);
   // Nothing of it can be set off by hand.
   return (
-    chart && <StatechartFigure opensWhole chart={chart} lang={lang} isStill={isStill} onFire={() => {}} />
+    chart && (
+      <StatechartFigure opensWhole chart={chart} lang={lang} isStill={isStill} onFire={() => {}} />
+    )
   );
 }
 

@@ -9,7 +9,7 @@ import {
   schedulerNameOf,
   strategyOf,
   type WrittenProfile,
-} from '../configuration';
+} from '../schedulerConfig';
 import type { Mistake } from '../sim/cel';
 import { HEAVIEST, LONGEST_EXPRESSION } from '../verbs';
 import './scoringForm.css';

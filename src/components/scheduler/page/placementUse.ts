@@ -1,6 +1,6 @@
 import { milliValueOf } from '../../../kube/quantity';
-import { schedulerNameOf, strategyOf } from '../configuration';
 import type { StagedNode, StagedPod } from '../placement';
+import { schedulerNameOf, strategyOf } from '../schedulerConfig';
 import { isOver, isWaiting, SEAM, type Stage } from './placementFrame';
 import { type Area, fitted, type Mark, widthOf } from './placementMarks';
 import { cpuOf, sayNode, texts } from './placementWords';

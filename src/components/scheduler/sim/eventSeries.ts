@@ -5,7 +5,7 @@ import { referenceTo } from '../../../kube/client/recorder';
 import { wake } from '../../../kube/daemon';
 import { microTime } from '../../../kube/time';
 import type { KubeEvent, Pod } from '../../../kube/types';
-import { schedulerNameOf } from '../configuration';
+import { schedulerNameOf } from '../schedulerConfig';
 import type { ToldEvent } from '../types';
 import { type SchedulerTurn, set } from './schedulerTurn';
 

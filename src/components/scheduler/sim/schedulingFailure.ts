@@ -6,7 +6,7 @@ import { note } from '../../../kube/daemon';
 import { isSince } from '../../../kube/release';
 import { timestamp } from '../../../kube/time';
 import type { Condition, Pod } from '../../../kube/types';
-import { schedulerNameOf } from '../configuration';
+import { schedulerNameOf } from '../schedulerConfig';
 import type { Attempt, ClusterEvent, Preemption, QueuedPod } from '../types';
 import { FAILED, PREEMPTED, tell } from './eventSeries';
 import { priorityOf } from './nodeCache';

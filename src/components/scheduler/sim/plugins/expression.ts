@@ -1,5 +1,5 @@
 import { assert } from '../../../../kernel/assert';
-import { EXPRESSION } from '../../configuration';
+import { EXPRESSION } from '../../schedulerConfig';
 import type { Mistake, Program } from '../cel';
 import type { PluginFactory } from '../framework';
 

@@ -11,7 +11,7 @@ import {
   pluginsAt,
   schedulerNameOf,
   type WrittenProfile,
-} from '../../configuration';
+} from '../../schedulerConfig';
 import type { Plugin, PluginFactory } from '../framework';
 import { balancedAllocation } from './balancedAllocation';
 import { defaultPreemption } from './defaultPreemption';
@@ -39,7 +39,7 @@ export interface Enabled {
   readonly weight: number;
 }
 
-/** Their order, weights and extension points stand in `configuration.ts`. DefaultBinder is `binding.ts` itself. */
+/** Their order, weights and extension points stand in `schedulerConfig.ts`. DefaultBinder is `binding.ts` itself. */
 export const PLUGINS: readonly PluginFactory<never>[] = [
   schedulingGates,
   prioritySort,
