@@ -263,6 +263,13 @@ test('a task offers to play once something was done while time stands', async ({
   await expect(play).toBeHidden();
 });
 
+test('the board says that a kubelet has rejected the pod of a task', async ({ page }) => {
+  await open(page, '#/s/custom-scheduler?step=6&lang=en');
+  await page.getByRole('button', { name: 'Explore from here' }).click();
+  await page.getByRole('button', { name: 'One pod for each, at once' }).click();
+  await expect(page.locator('.board')).toContainText('OutOfcpu');
+});
+
 test('V unfolds the numbers behind the picture, Esc closes them, and a question hides them', async ({
   page,
 }) => {

@@ -183,7 +183,8 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
       )}
       {pod.status.phase === 'Failed' && pod.status.reason && (
         <p className="board-note">
-          {words.failedThere} <b className="mono">{pod.status.reason}</b>{' '}
+          {words.failedThere} <b className="mono">{pod.status.reason}</b>
+          {' · '}
           <span className="mono">{pod.status.message}</span>
         </p>
       )}
