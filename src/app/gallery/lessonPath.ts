@@ -28,7 +28,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Every node that refuses a pod says why.',
       ko: '파드를 거절하는 노드는 이유를 말해요.',
     },
-    lessons: ['feasible'],
+    lessons: ['feasible', 'node-selector', 'taints', 'anti-affinity'],
   },
   {
     name: { en: 'Which place is best?', ko: '어디가 가장 좋을까' },
@@ -36,7 +36,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Among the nodes that can, points decide.',
       ko: '가능한 노드 사이에서는 점수가 정해요.',
     },
-    lessons: [],
+    lessons: ['score', 'affinity', 'preemption'],
   },
   {
     name: { en: 'Who keeps it so?', ko: '누가 계속 지킬까' },

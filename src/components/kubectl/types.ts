@@ -38,6 +38,8 @@ export type Order =
       readonly gracePeriod: number | null;
     }
   | { readonly verb: 'scale'; readonly object: Named; readonly replicas: number }
+  /** Each change as it is typed: `disk=ssd`, `repair:NoSchedule`; with `-` at its end it is taken off. */
+  | { readonly verb: 'label' | 'taint'; readonly node: string; readonly changes: readonly string[] }
   | { readonly verb: 'cordon' | 'uncordon'; readonly node: string };
 
 /** Objects as one names them on the command line. */

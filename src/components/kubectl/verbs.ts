@@ -39,6 +39,9 @@ export function lineOf(order: Order): string {
     case 'cordon':
     case 'uncordon':
       return `kubectl ${order.verb} ${order.node}`;
+    case 'label':
+    case 'taint':
+      return `kubectl ${order.verb} node ${order.node} ${order.changes.join(' ')}`;
     case 'scale':
       return `kubectl scale ${wordsOf(order.object)} --replicas=${order.replicas}`;
     case 'delete': {
@@ -266,6 +269,37 @@ const uncordon = verb('uncordon', {
     ),
 });
 
+/** `label` and `taint` write on a node in the same way. */
+function marking<const N extends 'label' | 'taint'>(
+  name: N,
+  ko: string,
+  form: RegExp,
+  [on, off]: readonly [string, string],
+) {
+  const help = `write [${on}], or [${off}] to take it off`;
+  const change = v.pipe(v.string(help), v.maxLength(400), v.regex(form, help));
+  return verb(name, {
+    on: 'kubernetes',
+    about: `kubectl ${name} node: puts ${name}s on a node; \`${off}\` takes one off.`,
+    example: { node: 'node-a', changes: [on] },
+    fields: { node, changes: v.pipe(v.array(change, help), v.minLength(1, help), v.maxLength(20)) },
+    direct: (action) => run({ verb: name, node: action.node, changes: action.changes }),
+    label: (action) => lineOf({ ...action, verb: name }),
+    words: {
+      en: (action) => `${name} ${action.node} ${action.changes.join(' ')}`,
+      ko: (action) => `${action.node} ${ko} ${action.changes.join(' ')}`,
+    },
+  });
+}
+
+const label = marking('label', '라벨', /^[\w./-]+(=([\w.-]*\w)?|-)$/, ['disk=ssd', 'disk-']);
+const taint = marking(
+  'taint',
+  '테인트',
+  /^[\w./-]+((=[\w.-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)-?|-)$/,
+  ['repair:NoSchedule', 'repair-'],
+);
+
 const kill = verb('kill', {
   on: 'kubernetes',
   about:
@@ -437,6 +471,8 @@ export const kubectlVerbs = [
   scale,
   cordon,
   uncordon,
+  label,
+  taint,
   kill,
   request,
   hangup,

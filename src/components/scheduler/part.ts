@@ -1,5 +1,6 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
+import { keyOf } from '../../kube/api';
 import { connect } from '../../kube/client/apiClient';
 import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
@@ -10,7 +11,7 @@ import { viewScheduler } from './observe';
 import { NO_NODES } from './sim/nodeCache';
 import { schedulerProcess } from './sim/scheduler';
 import { NO_PODS } from './sim/schedulingQueue';
-import type { SchedulerState } from './types';
+import type { NodeScore, PluginScore, SchedulerState } from './types';
 
 /** kube-scheduler, as the simulation knows it. */
 export const scheduler: SimPart = {
@@ -24,11 +25,38 @@ export const scheduler: SimPart = {
       starts: true,
     })),
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeFrom: 'scheduler',
+  outcome: ({ world }) => ({
+    get scores() {
+      const states = [...world.entities].filter(([id]) => id.startsWith('scheduler/'));
+      const bindings = states.flatMap(([, { state }]) => [
+        ...(state as SchedulerState).bindings.values(),
+      ]);
+      return Object.fromEntries(
+        bindings.map(({ queued }) => [keyOf(queued.pod), pointsOf(queued.last?.scores ?? [])]),
+      );
+    },
+  }),
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('scheduler/')) yield [id, viewScheduler(id, slot.state as SchedulerState)];
   },
 };
+
+/** By node. `deciding` leaves out the plugins that give all nodes the same. */
+function pointsOf(scores: readonly NodeScore[]) {
+  const decides = ({ score }: PluginScore, i: number) =>
+    scores.some(({ plugins }) => plugins[i]?.score !== score);
+  return Object.fromEntries(
+    scores.map(({ node, total, plugins }) => {
+      const each = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
+      const deciding = plugins
+        .filter(decides)
+        .reduce((sum, one) => sum + one.score * one.weight, 0);
+      return [node, { total, deciding, ...Object.fromEntries(each) }];
+    }),
+  );
+}
 
 function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
   const configuration = kube.scheduler.configurations[name] as Configuration; // each name has one

@@ -2,7 +2,7 @@ import { canonicalJson } from '../../../kernel/json';
 import type { Micros } from '../../../kernel/types';
 import { pathOf } from '../../../kube/api';
 import type { Ask } from '../../../kube/client/apiClient';
-import type { KubeList, KubeObject } from '../../../kube/types';
+import type { KubeList, KubeObject, Node } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
 import { isFields } from '../../apiserver/sim/patching';
@@ -41,6 +41,9 @@ export function errandOf(order: Order, position: number, terminal: Terminal): Er
       return remove(terminal, order);
     case 'scale':
       return scale(terminal, order);
+    case 'label':
+    case 'taint':
+      return mark(terminal, order);
     default:
       return cordon(terminal, order);
   }
@@ -316,7 +319,7 @@ function* scale(terminal: Terminal, { object, replicas }: Scaling): Errand {
   }
 }
 
-type Cordoning = Extract<Order, { node: string }>;
+type Cordoning = Extract<Order, { verb: 'cordon' | 'uncordon' }>;
 
 function* cordon(terminal: Terminal, { verb, node }: Cordoning): Errand {
   const path = pathOf({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
@@ -331,6 +334,73 @@ function* cordon(terminal: Terminal, { verb, node }: Cordoning): Errand {
   const body = { spec: { unschedulable: verb === 'cordon' ? true : null } };
   const done = yield* ask({ method: 'PATCH', path, headers: STRATEGIC, body });
   if (hasGoneWell(terminal, done)) terminal.print(`node/${node} ${verb}ed`);
+}
+
+type Marking = Extract<Order, { verb: 'label' | 'taint' }>;
+/** The patch and the word that is printed after it, or why kubectl sends none. */
+type Marked = { readonly body: object; readonly done: string } | string;
+
+function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
+  const path = pathOf({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
+  const seen = yield* ask({ method: 'GET', path });
+  if (!hasGoneWell(terminal, seen)) return;
+  const live = seen.body as Node; // it was asked for
+  const marked = verb === 'label' ? labelled(terminal, live, changes) : tainted(live, changes);
+  if (typeof marked === 'string') return terminal.fail(ownWords(marked));
+  const done = yield* ask({
+    method: 'PATCH',
+    path: `${path}?fieldManager=kubectl-${verb}`,
+    headers: verb === 'label' ? { 'content-type': 'application/merge-patch+json' } : STRATEGIC,
+    body: marked.body,
+  });
+  if (hasGoneWell(terminal, done)) terminal.print(`node/${node} ${marked.done}`);
+}
+
+/** kubectl pkg/cmd/label, which calls it `unlabeled` when the object has become shorter. */
+function labelled(terminal: Terminal, { metadata }: Node, changes: readonly string[]): Marked {
+  const before = new Map(Object.entries(metadata.labels ?? {}));
+  const labels: Record<string, string | null> = {};
+  let growth = 0;
+  for (const change of changes) {
+    const [key = '', value] = change.replace(/-$/, '').split('=');
+    const old = before.get(key);
+    if (value === undefined && old === undefined) terminal.print(`label "${key}" not found.`);
+    if (value === old) continue;
+    if (value !== undefined && old !== undefined)
+      return `'${key}' already has a value (${old}), and --overwrite is false`;
+    labels[key] = value ?? null;
+    growth += `"${key}":"${value ?? old}",`.length * (value === undefined ? -1 : 1);
+  }
+  if (Object.keys(labels).length === 0) return { body: {}, done: 'not labeled' };
+  return { body: { metadata: { labels } }, done: growth < 0 ? 'unlabeled' : 'labeled' };
+}
+
+/** kubectl pkg/cmd/taint: new ones come first, and the list is sent whole. */
+function tainted({ metadata, spec }: Node, changes: readonly string[]): Marked {
+  const read = (change: string) => {
+    const [pair = '', effect = ''] = change.replace(/-$/, '').split(':');
+    const [key = '', value] = pair.split('=');
+    return { key, ...(value && { value }), effect };
+  };
+  type Read = ReturnType<typeof read>;
+  const is =
+    ({ key, effect }: Read) =>
+    (one: Read) =>
+      one.key === key && [one.effect, ''].includes(effect);
+  const before = spec?.taints ?? [];
+  const added = changes.filter((one) => !one.endsWith('-')).map(read);
+  const removed = changes.filter((one) => one.endsWith('-')).map(read);
+  const twice = added.filter((one) => before.some(is(one))).map(({ key }) => key);
+  if (twice.length > 0)
+    return `node ${metadata.name} already has ${twice.join()} taint(s) with same effect(s) and --overwrite is false`;
+  const absent = removed.find((one) => !before.some(is(one)));
+  if (absent !== undefined)
+    return `taint "${absent.key}${absent.effect && `:${absent.effect}`}" not found`;
+  const taints = [...added, ...before.filter((one) => !removed.some((gone) => is(gone)(one)))];
+  return {
+    body: { spec: { taints: taints.length === 0 ? null : taints } },
+    done: added.length === 0 ? 'untainted' : removed.length === 0 ? 'tainted' : 'modified',
+  };
 }
 
 /** Passes warnings on, and tells what was refused. */

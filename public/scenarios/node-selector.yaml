@@ -1,0 +1,170 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: node-selector
+  title: { en: nodeSelector is a filter, ko: nodeSelector는 필터다 }
+  summary:
+    en: nodeSelector is a filter. Without a matching node the pod waits.
+    ko: nodeSelector는 필터예요. 맞는 노드가 없으면 파드는 기다려요.
+  question:
+    en: An empty node, or a full one with an SSD?
+    ko: 빈 노드일까요, SSD가 있는 찬 노드일까요?
+  topic: scheduler
+  level: 1
+  minutes: 3
+seed: 42
+until: 45s
+cluster:
+  etcd: { members: 1 }
+  nodes:
+    - { name: node-1 }
+    - { name: node-2 }
+    - { name: node-3, labels: { disk: ssd } }
+objects:
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: search }
+    spec:
+      nodeName: node-3
+      containers:
+        - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3 } } }
+timeline:
+  - at: 8s
+    name: first
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: db }
+        spec:
+          nodeSelector: { disk: ssd }
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+  - at: 12s
+    name: second
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: cache }
+        spec:
+          nodeSelector: { disk: nvme }
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+  - { at: 16s, name: label, do: label, node: node-1, changes: [disk=nvme] }
+moments:
+  created: { when: { path: objects.pods.default/db.kind, equals: Pod } }
+  chosen: { when: { event: { type: scheduled }, after: first } }
+  bound: { when: { event: { type: bound }, after: first } }
+  sent: { when: { path: objects.pods.default/cache.kind, equals: Pod } }
+  answered: { when: { event: { type: printed }, after: second } }
+  told: { when: { path: events.reasons.FailedScheduling.count, atLeast: 1, after: second } }
+  labelled: { when: { path: objects.nodes.node-1.metadata.labels.disk, equals: nvme } }
+  found: { when: { event: { type: scheduled }, after: label } }
+  placed: { when: { event: { type: bound }, after: label } }
+poster: { moment: told }
+expect:
+  - { path: objects.pods.default/db.spec.nodeName, equals: node-3 }
+  - { path: objects.pods.default/cache.spec.nodeName, equals: node-1 }
+  - path: events.reasons.FailedScheduling.message
+    contains: "0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector."
+  - { path: kubectl.failed, equals: 0 }
+figure: placement
+lesson:
+  - stop: 7s
+    show: [nodes, pods, waiting, labels, rules]
+    clauses:
+      - en: Only node-3 has the label `disk=ssd`.
+        ko: "`disk=ssd` 라벨은 node-3에만 있어요."
+      - en: It is nearly full.
+        ko: 거의 꽉 찼어요.
+    noteRef: S3
+  - from: { moment: first }
+    stop: { moment: created }
+    clauses:
+      - en: A pod names this label as its nodeSelector.
+        ko: 이 라벨을 nodeSelector로 적은 파드가 와요.
+        when: { moment: created }
+    noteRef: S3
+    ask:
+      kind: entity
+      among: node
+      question: { en: Which node takes it?, ko: 어느 노드로 갈까요? }
+      answer: { field: node, of: chosen }
+      because:
+        en: It was out before any points were given.
+        ko: 점수를 매기기도 전에 빠졌어요.
+  - stop: { moment: bound }
+    answers: true
+    show: [nodes, pods, waiting, labels, rules, verdicts]
+    lasts: 3s
+    clauses:
+      - en: node-3, full or not.
+        ko: 거의 꽉 찼어도 node-3이에요.
+        when: { moment: chosen }
+      - en: The others were never asked for points.
+        ko: 나머지는 점수도 받지 못했어요.
+        when: { moment: bound }
+    noteRef: S3
+  - from: { moment: second }
+    stop: { moment: sent }
+    show: [nodes, pods, waiting, labels, rules, kubectl]
+    clauses:
+      - en: The next pod wants `disk=nvme`.
+        ko: 다음 파드는 `disk=nvme`를 원해요.
+        when: { moment: sent }
+      - en: No node has that label.
+        ko: 그런 노드는 없어요.
+    noteRef: S3
+    ask:
+      kind: choice
+      at: kubectl
+      question: { en: What does kubectl say?, ko: kubectl은 뭐라고 할까요? }
+      options:
+        - text: { en: An error, ko: 오류를 내요 }
+          if: { path: kubectl.failed, atLeast: 1 }
+          because:
+            en: The API server does not look at nodes.
+            ko: API 서버는 노드를 보지 않아요.
+        - text: { en: "`created`", ko: "`created`라고 해요" }
+          if: { path: kubectl.last.output, contains: pod/cache created }
+  - stop: { moment: told }
+    answers: true
+    show: [nodes, pods, waiting, labels, rules, kubectl, verdicts, message]
+    lasts: 3s
+    clauses:
+      - en: It says `created`.
+        ko: "`created`예요."
+        when: { moment: answered }
+      - en: And then the pod waits.
+        ko: 그리고 파드는 기다려요.
+        when: { moment: told }
+    noteRef: S3
+  - from: { moment: label }
+    through: [{ moment: found }]
+    stop: { moment: placed }
+    show: [nodes, pods, waiting, labels, rules, verdicts]
+    lasts: 3600ms
+    clauses:
+      - en: You put the label on node-1.
+        ko: node-1에 라벨을 붙여요.
+        when: { moment: labelled }
+      - en: The pod goes there by itself.
+        ko: 파드가 저절로 거기로 가요.
+        when: { moment: placed }
+    noteRef: S3
+closing:
+  takeaway:
+    en: nodeSelector is a filter. Without a matching node the pod waits.
+    ko: nodeSelector는 필터예요. 맞는 노드가 없으면 파드는 기다려요.
+  note: S3
+  card:
+    en: It is a filter, not a score.
+    ko: 점수가 아니라 필터예요.
+  challenge:
+    en: Take `disk=ssd` off node-3. Does its pod move?
+    ko: node-3에서 `disk=ssd`를 떼 보세요. 파드가 옮겨 갈까요?
+  deeds:
+    - label: { en: Take the label off, ko: 라벨 떼기 }
+      actions:
+        - { do: label, node: node-3, changes: [disk-] }

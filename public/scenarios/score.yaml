@@ -1,0 +1,215 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: score
+  title: { en: A tug of war of scores, ko: 점수 줄다리기 }
+  summary:
+    en: Points are added up, each with its weight. The highest sum wins.
+    ko: 점수마다 가중치를 곱해 더해요. 합이 가장 큰 노드가 이겨요.
+  question:
+    en: Does the emptier node always win?
+    ko: 더 빈 노드가 언제나 이길까요?
+  topic: scheduler
+  level: 1
+  minutes: 4
+seed: 42
+until: 40s
+cluster:
+  etcd: { members: 1 }
+  nodes: [{ name: node-1 }, { name: node-2, images: ["model:1"] }]
+  images: { model: { size: 3Gi } }
+objects:
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web }
+    spec:
+      nodeName: node-1
+      containers:
+        - name: app
+          image: nginx:1.27
+          resources: { requests: { cpu: 1, memory: 2Gi } }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: db }
+    spec:
+      nodeName: node-2
+      containers:
+        - name: app
+          image: nginx:1.27
+          resources: { requests: { cpu: 3, memory: 6Gi } }
+timeline:
+  # By then the kubelet has reported its images.
+  - at: 14s
+    name: first
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: model }
+        spec:
+          containers:
+            - name: app
+              image: model:1
+              resources: { requests: { cpu: 500m, memory: 1Gi } }
+  - { at: 17s, do: delete, object: pod/model }
+  - { at: 18s, do: reconfigure, weights: { NodeResourcesFit: 3 } }
+  - at: 25s
+    name: second
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: model }
+        spec:
+          containers:
+            - name: app
+              image: model:1
+              resources: { requests: { cpu: 500m, memory: 1Gi } }
+moments:
+  created: { when: { path: objects.pods.default/model.kind, equals: Pod } }
+  scored: { when: { event: { type: scheduled }, after: first } }
+  bound: { when: { event: { type: bound }, after: first } }
+  again: { when: { path: objects.pods.default/model.kind, equals: Pod, after: second } }
+  weighed: { when: { event: { type: scheduled }, after: second } }
+  placed: { when: { event: { type: bound }, after: second } }
+poster: { moment: scored }
+expect:
+  - { at: { moment: scored }, path: scores.default/model.node-1.deciding, equals: 62 }
+  - { at: { moment: scored }, path: scores.default/model.node-2.deciding, equals: 112 }
+  - { at: { moment: weighed }, path: scores.default/model.node-1.deciding, equals: 186 }
+  - { at: { moment: weighed }, path: scores.default/model.node-2.deciding, equals: 136 }
+  - { path: kubectl.failed, equals: 0 }
+figure: placement
+lesson:
+  - from: { moment: first }
+    stop: { moment: created }
+    show: [nodes, pods, waiting, rope]
+    clauses:
+      - en: Two nodes are feasible for the pod `model`.
+        ko: 파드 `model`의 피지블 노드가 둘이에요.
+        when: { moment: created }
+      - en: Now they compete for points.
+        ko: 이제 점수로 겨뤄요.
+    noteRef: S2
+  - stop: { moment: scored }
+    show: [nodes, pods, waiting, rope, room, pull]
+    lasts: 1400ms
+    facts:
+      one: { path: scores.default/model.node-1.NodeResourcesFit, at: { moment: scored } }
+      two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: scored } }
+    clauses:
+      - en: "node-1 has more room: {one} points against {two}."
+        ko: 자리 점수는 node-1이 {one}점, node-2가 {two}점이에요.
+        when: { moment: scored }
+    noteRef: S2
+  # The rope would give the answer away, so it hangs even while the question is open.
+  - stop: { moment: scored, plus: 10us }
+    show: [nodes, pods, waiting, rope, room, image]
+    facts:
+      one: { path: scores.default/model.node-1.ImageLocality, at: { moment: scored } }
+      two: { path: scores.default/model.node-2.ImageLocality, at: { moment: scored } }
+    clauses:
+      - en: "node-2 has downloaded the pod’s image already: {two} against {one}."
+        ko: 파드의 이미지를 이미 받아 둔 node-2는 {two}점, node-1은 {one}점이에요.
+        when: { moment: scored, plus: 10us }
+    noteRef: S2
+    ask:
+      kind: choice
+      at: rope
+      question: { en: Who gets the pod?, ko: 파드는 어디로 갈까요? }
+      options:
+        - text:
+            en: node-1, with the room
+            ko: 자리가 많은 node-1
+          if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
+          because:
+            en: Room is one voice of several.
+            ko: 자리는 여러 목소리 중 하나예요.
+        - text:
+            en: node-2, with the image
+            ko: 이미지가 있는 node-2
+          if: { path: objects.pods.default/model.spec.nodeName, equals: node-2 }
+  - stop: { moment: bound }
+    answers: true
+    show: [nodes, pods, waiting, rope, room, image, pull, sums]
+    lasts: 2600ms
+    facts:
+      one: { path: scores.default/model.node-1.deciding, at: { moment: scored } }
+      two: { path: scores.default/model.node-2.deciding, at: { moment: scored } }
+    clauses:
+      - en: "{two} beats {one}."
+        ko: "{two}점이 {one}점을 이겨요."
+        when: { moment: scored, plus: 20us }
+      - en: The fuller node wins.
+        ko: 더 찬 노드가 이긴 거예요.
+        when: { moment: bound }
+    noteRef: S2
+  - from: { moment: second }
+    stop: { moment: weighed }
+    show: [nodes, pods, waiting, rope, room, image, weights]
+    clauses:
+      - en: The pod comes again.
+        ko: 파드가 다시 와요.
+        when: { moment: again }
+      - en: This time room weighs three times as much.
+        ko: 이번에는 자리 점수를 세 배로 쳐요.
+        when: { moment: weighed }
+    noteRef: S2
+    ask:
+      kind: choice
+      at: rope
+      question: { en: And now?, ko: 어디로 갈까요? }
+      facts:
+        one: { path: scores.default/model.node-1.NodeResourcesFit, at: { moment: weighed } }
+        two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: weighed } }
+      options:
+        - text:
+            en: node-1, with the room
+            ko: 자리가 많은 node-1
+          if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
+        - text:
+            en: node-2, with the image
+            ko: 이미지가 있는 node-2
+          if: { path: objects.pods.default/model.spec.nodeName, equals: node-2 }
+          because:
+            en: The image counts as before, but room now gives {one} against {two}.
+            ko: 이미지 점수는 그대로지만 자리가 {one}점 대 {two}점이에요.
+  - stop: { moment: placed }
+    answers: true
+    show: [nodes, pods, waiting, rope, room, image, weights, pull, sums]
+    lasts: 2600ms
+    facts:
+      one: { path: scores.default/model.node-1.deciding, at: { moment: weighed } }
+      two: { path: scores.default/model.node-2.deciding, at: { moment: weighed } }
+    clauses:
+      - en: "{one} beats {two}:"
+        ko: "{one}점 대 {two}점으로"
+        when: { moment: weighed, plus: 10us }
+      - en: node-1.
+        ko: node-1이에요.
+        when: { moment: placed }
+    noteRef: S2
+closing:
+  takeaway:
+    en: Points are added up, each with its weight. The highest sum wins.
+    ko: 점수마다 가중치를 곱해 더해요. 합이 가장 큰 노드가 이겨요.
+  note: S2
+  card:
+    en: Points for room count requests. Limits take no part.
+    ko: 자리 점수는 request로 매겨요. limit은 끼지 않아요.
+  challenge:
+    en: At which weight does it tip?
+    ko: 가중치가 얼마일 때 뒤집힐까요?
+  deeds:
+    - label: { en: Room × 1, ko: 자리 × 1 }
+      at: 22s
+      actions:
+        - { do: reconfigure, weights: { NodeResourcesFit: 1 } }
+    - label: { en: Room × 2, ko: 자리 × 2 }
+      at: 22s
+      actions:
+        - { do: reconfigure, weights: { NodeResourcesFit: 2 } }
+    - label: { en: Room × 4, ko: 자리 × 4 }
+      at: 22s
+      actions:
+        - { do: reconfigure, weights: { NodeResourcesFit: 4 } }
