@@ -94,8 +94,8 @@ lesson:
   - stop: { moment: both, plus: 10us }
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: By its affinity `must` requires it. `like` only prefers it.
-        ko: 어피니티를 보면 `must`에는 꼭 필요하고 `like`는 있으면 좋은 정도예요.
+      - en: "Their affinities differ: `must` requires it, `like` prefers it."
+        ko: 어피니티가 달라요. `must`는 반드시, `like`는 되도록이에요.
         when: { moment: both, plus: 10us }
     noteRef: S4
     ask:

@@ -133,7 +133,7 @@ lesson:
             en: "First only: who can? The best comes later."
             ko: 먼저 되는 곳만 가려요. 가장 좋은 곳은 나중이에요.
         - text:
-            en: Three, that meet every need
+            en: Three, which meet every need
             ko: 조건이 다 맞는 세 개
           if: { fact: left, equals: 3 }
         - text:

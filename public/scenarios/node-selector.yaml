@@ -128,16 +128,19 @@ lesson:
             ko: API 서버는 노드를 보지 않아요.
         - text: { en: "`created`", ko: "`created`라고 해요" }
           if: { path: kubectl.last.output, contains: pod/cache created }
-  - stop: { moment: told }
+  - stop: { moment: answered }
     answers: true
-    show: [nodes, pods, waiting, labels, rules, kubectl, verdicts, message]
-    lasts: 3s
     clauses:
-      - en: It says `created`.
-        ko: "`created`예요."
+      - en: "It says `created`: the pod is stored, nothing more."
+        ko: "`created`예요. 파드를 저장했다는 뜻일 뿐이에요."
         when: { moment: answered }
-      - en: And then the pod waits.
-        ko: 그리고 파드는 기다려요.
+    noteRef: S3
+  - stop: { moment: told }
+    show: [nodes, pods, waiting, labels, rules, verdicts, message]
+    lasts: 2s
+    clauses:
+      - en: And then the pod waits. Its event says why.
+        ko: 그리고 파드는 기다려요. 이유는 이벤트가 알려 줘요.
         when: { moment: told }
     noteRef: S3
   - from: { moment: label }
@@ -162,8 +165,8 @@ closing:
     en: It is a filter, not a score.
     ko: 점수가 아니라 필터예요.
   challenge:
-    en: Take `disk=ssd` off node-3. Does its pod move?
-    ko: node-3에서 `disk=ssd`를 떼 보세요. 파드가 옮겨 갈까요?
+    en: Take the label `disk=ssd` off its node. Does `db` move?
+    ko: node-3에서 `disk=ssd`를 떼 보세요. `db`가 옮겨 갈까요?
   deeds:
     - label: { en: Take the label off, ko: 라벨 떼기 }
       actions:

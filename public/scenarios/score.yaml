@@ -13,11 +13,12 @@ metadata:
   level: 1
   minutes: 4
 seed: 42
-until: 40s
+until: 30s
 cluster:
   etcd: { members: 1 }
-  nodes: [{ name: node-1 }, { name: node-2, images: ["model:1"] }]
-  images: { model: { size: 3Gi } }
+  nodes: [{ name: node-1 }, { name: node-2, images: ["example.com/model:1"] }]
+  # With its registry: nodes report whole names, and ImageLocality compares them as they are.
+  images: { example.com/model: { size: 3Gi } }
 objects:
   - apiVersion: v1
     kind: Pod
@@ -38,8 +39,7 @@ objects:
           image: nginx:1.27
           resources: { requests: { cpu: 3, memory: 6Gi } }
 timeline:
-  # By then the kubelet has reported its images.
-  - at: 14s
+  - at: 8s
     name: first
     do: apply
     objects:
@@ -49,11 +49,11 @@ timeline:
         spec:
           containers:
             - name: app
-              image: model:1
+              image: example.com/model:1
               resources: { requests: { cpu: 500m, memory: 1Gi } }
-  - { at: 17s, do: delete, object: pod/model }
-  - { at: 18s, do: reconfigure, weights: { NodeResourcesFit: 3 } }
-  - at: 25s
+  - { at: 11s, do: delete, object: pod/model }
+  - { at: 12s, do: reconfigure, weights: { NodeResourcesFit: 3 } }
+  - at: 19s
     name: second
     do: apply
     objects:
@@ -63,7 +63,7 @@ timeline:
         spec:
           containers:
             - name: app
-              image: model:1
+              image: example.com/model:1
               resources: { requests: { cpu: 500m, memory: 1Gi } }
 moments:
   created: { when: { path: objects.pods.default/model.kind, equals: Pod } }
@@ -109,8 +109,8 @@ lesson:
       one: { path: scores.default/model.node-1.ImageLocality, at: { moment: scored } }
       two: { path: scores.default/model.node-2.ImageLocality, at: { moment: scored } }
     clauses:
-      - en: "node-2 has downloaded the pod’s image already: {two} against {one}."
-        ko: 파드의 이미지를 이미 받아 둔 node-2는 {two}점, node-1은 {one}점이에요.
+      - en: "node-2 has the pod’s image already: {two} against {one}."
+        ko: 이미지가 이미 있는 node-2는 {two}점, node-1은 {one}점이에요.
         when: { moment: scored, plus: 10us }
     noteRef: S2
     ask:
@@ -202,14 +202,14 @@ closing:
     ko: 가중치가 얼마일 때 뒤집힐까요?
   deeds:
     - label: { en: Room × 1, ko: 자리 × 1 }
-      at: 22s
+      at: 16s
       actions:
         - { do: reconfigure, weights: { NodeResourcesFit: 1 } }
     - label: { en: Room × 2, ko: 자리 × 2 }
-      at: 22s
+      at: 16s
       actions:
         - { do: reconfigure, weights: { NodeResourcesFit: 2 } }
     - label: { en: Room × 4, ko: 자리 × 4 }
-      at: 22s
+      at: 16s
       actions:
         - { do: reconfigure, weights: { NodeResourcesFit: 4 } }

@@ -78,7 +78,6 @@ moments:
   ending: { when: { path: pods.ending, equals: 1, after: clear } }
   gone: { when: { path: pods.nodes.node-2.total, equals: 2, after: clear } }
   over: { when: { path: pods.ending, equals: 1, after: gone } }
-  alone: { when: { path: pods.nodes.node-2.total, equals: 1, after: gone } }
 poster: { moment: chosen }
 expect:
   - { path: objects.pods.default/new.spec.nodeName, equals: node-3 }
@@ -172,25 +171,24 @@ lesson:
   - stop: { moment: ending }
     answers: true
     clauses:
-      - en: "`a` is evicted: it has no toleration for this taint."
+      - en: "Pod `a` is evicted: it has no toleration for this taint."
         ko: "`a`가 축출돼요. 이 테인트를 견딜 톨러레이션이 없어요."
         when: { moment: ending }
     noteRef: S6
   - through: [{ moment: gone }]
-    stop: { moment: alone }
+    stop: { moment: over }
     show: [nodes, pods, waiting, taints, soft, tolerations, countdown]
-    wait: 2100ms
+    wait: 3s
     facts:
       seconds:
         path: objects.pods.default/b.spec.tolerations.0.tolerationSeconds
         at: { moment: urgent }
     clauses:
-      - en: "`b` leaves when its {seconds} seconds are over."
+      - en: Pod `b` leaves when its {seconds} seconds are over.
         ko: "`b`는 {seconds}초가 지나면 떠나요."
         when: { moment: over }
       - en: "`c` stays for good."
         ko: "`c`는 계속 남아요."
-        when: { moment: alone }
     noteRef: S6
 closing:
   takeaway:

@@ -44,6 +44,29 @@ describe('kubectl', () => {
     ]);
   });
 
+  it('labels and taints a node, and answers as kubectl 1.34.3 does', () => {
+    const cluster = new KubeCluster({ cluster: { nodes: 1 } });
+    for (const [typed = '', ...output] of [
+      ['label disk=ssd', 'node/node-a labeled'],
+      ['label disk=ssd', 'node/node-a not labeled'],
+      ['label disk=hdd', "error: 'disk' already has a value (ssd), and --overwrite is false"],
+      ['label disk-', 'node/node-a unlabeled'],
+      ['label disk-', 'label "disk" not found.', 'node/node-a not labeled'],
+      ['taint a=b:NoSchedule', 'node/node-a tainted'],
+      [
+        'taint a:NoSchedule',
+        'error: node node-a already has a taint(s) with same effect(s) and --overwrite is false',
+      ],
+      ['taint a:NoSchedule- a:NoExecute', 'node/node-a modified'],
+      ['taint a:NoSchedule-', 'error: taint "a:NoSchedule" not found'],
+      ['taint a-', 'node/node-a untainted'],
+      ['taint a-', 'error: taint "a" not found'],
+    ]) {
+      const [verb = '', ...changes] = typed.split(' ');
+      expect(cluster.type({ do: verb, node: 'node-a', changes }).output, typed).toEqual(output);
+    }
+  });
+
   it('returns from a deletion when the object is gone', () => {
     const cluster = new KubeCluster();
     cluster.type({ do: 'apply', objects: [web(1)] });

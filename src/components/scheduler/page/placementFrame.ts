@@ -49,6 +49,9 @@ export interface NodeBox extends Area, StagedNode {
 
 export const isWaiting = ({ pod }: StagedPod): boolean => !pod.spec.nodeName;
 
+export const isSpokenOf = ({ parties }: Cast, one: StagedPod): boolean =>
+  parties.some((party) => party.includes(one));
+
 /** Objects know their age to the second. */
 const TOGETHER = 1_000_000;
 
@@ -124,7 +127,11 @@ export function frameOf(stage: Stage, foot: number): Frame {
           }
         : { x: area.x + pad, y: area.y + head };
     for (const one of pods) {
-      if (one.pod.spec.nodeName !== node.name || isOver(one) || !(one.isNew || show.has('pods')))
+      if (
+        one.pod.spec.nodeName !== node.name ||
+        isOver(one) ||
+        !(isSpokenOf(stage, one) || show.has('pods'))
+      )
         continue;
       seats.set(one.id, { ...free, ...sizeOf(one) });
       free.x += (form === 'cards' ? -1 : 1) * (sizeOf(one).width + SEAM);
@@ -168,7 +175,7 @@ function asCards({ nodes, isNarrow }: Stage, space: Area): Arranged {
       height,
     })),
     unit: 0,
-    tall: isNarrow ? 16 : height < 120 ? 24 : 40,
+    tall: isNarrow ? 16 : height < 100 || width < 200 ? 24 : height < 130 ? 32 : 40,
     pad: isNarrow ? 6 : width < 250 ? 14 : 24,
     head: isNarrow ? 22 : Math.min(56, height * 0.38),
   };

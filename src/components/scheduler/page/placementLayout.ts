@@ -4,6 +4,7 @@ import { footOf } from './placementFoot';
 import {
   type Frame,
   frameOf,
+  isSpokenOf,
   isWaiting,
   type NodeBox,
   type PlacementInput,
@@ -85,13 +86,17 @@ function nodeMark(frame: Frame, box: NodeBox): Mark {
 }
 
 /** What people have put on a node; what Kubernetes writes on every one is no news. */
-function tagMarks({ show, lang, pad, head, big, small }: Frame, box: NodeBox): Mark[] {
+function tagMarks({ show, lang, pad, head, big, small, subject }: Frame, box: NodeBox): Mark[] {
   const words = texts[lang];
-  const { metadata, spec } = box.node;
+  const { metadata, spec, status } = box.node;
+  const image = subject?.pod.spec.containers[0]?.image ?? '';
   const tags = [
     ...Object.entries(metadata.labels ?? {})
       .filter(([key]) => shortKey(key) === key)
       .map((pair) => ({ layer: 'labels', text: pair.join('='), does: words.label })),
+    ...(status.images ?? [])
+      .filter(({ names }) => names.includes(image))
+      .map(() => ({ layer: 'image', text: words.voices.image, does: words.hasImage(image) })),
     ...(spec.taints ?? []).map(({ key, value, effect }) => ({
       layer: effect === 'PreferNoSchedule' ? 'soft' : 'taints',
       text: `${shortKey(key)}${value ? `=${value}` : ''}:${effect}`,
@@ -221,7 +226,7 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
       };
       places.set(one.id, place);
       if (needs.length === 0) return;
-      const words = form === 'cards' ? [] : podWords(frame, one, place, []);
+      const words = form === 'cards' || party.length > 1 ? [] : podWords(frame, one, place, []);
       marks.push({
         ...place,
         key: `left ${one.pod.metadata.uid}`,
@@ -236,7 +241,10 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
       const words = [{ text: name, x: at, y: size.height / 2, size: big, look: 'strong' }];
       marks.push({ x, y, ...size, key: `name ${name}`, look: 'plain', layer: 'waiting', words });
     }
-    const top = y + Math.ceil(party.length / columns) * (size.height + SEAM) + (isNarrow ? 0 : 8);
+    const top =
+      y +
+      Math.ceil(party.length / columns) * (size.height + SEAM) +
+      (form === 'cards' && !isNarrow ? 12 : 0);
     const lines = needs.flatMap(({ title, items }) =>
       isNarrow
         ? wrapped(`${title}: ${items.join(', ')}`, small, width).map((text) => ({
@@ -251,14 +259,20 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
               .map((text) => ({ text, size: big, look: '' })),
           ],
     );
-    const step = isNarrow ? 15 : 28;
+    const step = isNarrow ? 15 : form === 'cards' ? 30 : 23;
+    // Between two pods a rule could be taken for that of either.
+    const indent = size.width + 12;
+    const isBeside =
+      form === 'rows' &&
+      party.length === 1 &&
+      lines.every((line) => indent + widthOf(line.text, line.size) <= width);
     const height = lines.length * step;
     const label = `${name}: ${needs.map(({ title, items, does }) => `${title} ${items.join(', ')}. ${texts[lang].does[does]}`).join(' ')}`;
     if (lines.length > 0)
       marks.push({
-        x,
-        y: top,
-        width,
+        ...(isBeside
+          ? { x: x + indent, y: y + Math.max(0, size.height - height) / 2, width: width - indent }
+          : { x, y: top, width }),
         height,
         key: label,
         look: 'plain',
@@ -267,7 +281,7 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
         words: lines.map((line, i) => ({ ...line, x: 0, y: (i + 0.5) * step })),
       });
     if (isNarrow) x += width;
-    else y = top + Math.max(height, 2 * step) + 12;
+    else y = top + Math.max(height, 2 * step) + 20;
   }
   return { places, marks };
 }
@@ -286,7 +300,8 @@ function podWords(
       ? []
       : fitted(notes, [small, 12], width - 2, { x, y: y + size * 0.58, look: 'middle' });
   const line = { x, y: y - note.length * small * 0.6, look: 'mono middle' };
-  return [...fitted(namesOf(one), [size, small], width - 4, line), ...note];
+  const names = [size, small].flatMap((own) => fitted(namesOf(one), [own], width - 4, line));
+  return [...names.slice(0, 1), ...note];
 }
 
 function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
@@ -305,7 +320,7 @@ function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
   return {
     ...area,
     key: metadata.uid,
-    look: `tenant${one.isNew ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
+    look: `tenant${isSpokenOf(frame, one) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
     layer: isWaiting(one) || !frame.show.has('pods') ? 'waiting' : 'pods',
     is: { entity: one.id, label },
     words,
