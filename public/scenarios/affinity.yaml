@@ -145,7 +145,6 @@ lesson:
     noteRef: S4
   - from: { moment: unlabel }
     stop: { moment: bare }
-    show: [nodes, pods, waiting, labels, rules, kubectl]
     clauses:
       - en: Now you take the label off node-1.
         ko: 이제 node-1에서 라벨을 떼요.

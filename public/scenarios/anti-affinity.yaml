@@ -48,6 +48,7 @@ moments:
   apart: { when: { path: pods.scheduled, equals: 2, after: deploy } }
   three: { when: { path: pods.total, equals: 3, after: more } }
   told: { when: { path: events.reasons.FailedScheduling.count, atLeast: 1, after: more } }
+  joined: { when: { path: objects.nodes.node-3.kind, equals: Node } }
   found: { when: { event: { type: scheduled }, after: join } }
   placed: { when: { event: { type: bound }, after: join } }
 poster: { moment: told }
@@ -115,13 +116,14 @@ lesson:
         when: { moment: told }
     noteRef: S5
   - from: { moment: join }
+    through: [{ moment: found }]
     stop: { moment: placed }
     show: [nodes, pods, waiting, rules, verdicts]
-    lasts: 3400ms
+    lasts: 3800ms
     clauses:
       - en: A third node joins.
         ko: 세 번째 노드가 들어와요.
-        when: { moment: found }
+        when: { moment: joined }
       - en: The pod goes there.
         ko: 파드가 거기로 가요.
         when: { moment: placed }

@@ -60,7 +60,6 @@ moments:
   answered: { when: { event: { type: printed }, after: second } }
   told: { when: { path: events.reasons.FailedScheduling.count, atLeast: 1, after: second } }
   labelled: { when: { path: objects.nodes.node-1.metadata.labels.disk, equals: nvme } }
-  found: { when: { event: { type: scheduled }, after: label } }
   placed: { when: { event: { type: bound }, after: label } }
 poster: { moment: told }
 expect:
@@ -144,10 +143,9 @@ lesson:
         when: { moment: told }
     noteRef: S3
   - from: { moment: label }
-    through: [{ moment: found }]
     stop: { moment: placed }
-    show: [nodes, pods, waiting, labels, rules, verdicts]
-    lasts: 3600ms
+    show: [nodes, pods, waiting, labels, rules]
+    lasts: 2600ms
     clauses:
       - en: You put the label on node-1.
         ko: node-1에 라벨을 붙여요.

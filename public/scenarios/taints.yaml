@@ -147,9 +147,11 @@ lesson:
     stop: { moment: urgent }
     show: [nodes, pods, waiting, taints, soft, tolerations]
     clauses:
-      - en: "The repair cannot wait: `NoExecute` on node-2."
-        ko: "수리가 급해요: node-2에 `NoExecute`예요."
+      - en: "The repair cannot wait: `NoExecute`."
+        ko: "수리가 급해요: `NoExecute`예요."
         when: { moment: urgent }
+      - en: Some pods tolerate that.
+        ko: 이것을 견디는 파드도 있어요.
     noteRef: S6
     ask:
       kind: entity

@@ -102,6 +102,93 @@ const scheduler: readonly Claim[] = [
     },
     margin: null,
   },
+  {
+    code: 'S2',
+    topic: { en: 'Filtering and scoring', ko: '필터링과 스코어링' },
+    claim: {
+      en: 'Filtering checks resource needs (cpu, memory, storage), where requests and limits come in; scoring then looks for the best of what is left.',
+      ko: '필터링은 리소스 요구를 확인하고(request와 limit), 스코어링은 남은 노드 중 최적을 찾는다.',
+    },
+    margin: {
+      en: 'Requests decide; limits do not take part.',
+      ko: 'request가 정해요. limit은 끼지 않아요.',
+    },
+  },
+  {
+    code: 'S3',
+    topic: { en: 'Choosing by nodeSelector', ko: 'nodeSelector로 고르기' },
+    claim: {
+      en: 'nodeSelector: label nodes, name the label in the pod (listed under scoring).',
+      ko: 'nodeSelector는 라벨로 노드를 지정한다(스코어링 항목).',
+    },
+    margin: { en: 'It is a filter.', ko: '필터예요.' },
+  },
+  {
+    code: 'S4',
+    topic: { en: 'Node affinity', ko: '노드 어피니티' },
+    claim: {
+      en: 'Node affinity: ‘required…’ leaves the pod unscheduled when no node fits, ‘preferred…’ places it anyway.',
+      ko: 'required는 맞는 노드가 없으면 배치하지 않고, preferred는 없어도 어딘가에 둔다.',
+    },
+    margin: {
+      en: 'Required filters, preferred scores; both are ignored once the pod runs.',
+      ko: 'required는 걸러 내고 preferred는 점수를 줘요. 파드가 뜬 뒤에는 둘 다 보지 않아요.',
+    },
+  },
+  {
+    code: 'S5',
+    topic: { en: 'Anti-affinity', ko: '안티어피니티' },
+    claim: {
+      en: 'Anti-affinity with two replicas puts the two pods on different nodes.',
+      ko: 'anti-affinity를 주면 레플리카 두 개가 서로 다른 노드에 뜬다.',
+    },
+    margin: {
+      en: 'The required form leaves a third replica on two nodes Pending.',
+      ko: '필수 규칙이면 노드가 둘일 때 세 번째 레플리카는 Pending이에요.',
+    },
+  },
+  {
+    code: 'S6',
+    topic: { en: 'Taints and tolerations', ko: '테인트와 톨러레이션' },
+    claim: {
+      en: 'Taint effects: NoSchedule keeps pods away; NoExecute schedules them but evicts; PreferNoSchedule keeps them away if possible. A toleration lets a pod run there nevertheless.',
+      ko: 'taint 효과는 NoSchedule, NoExecute(뜨지만 축출), PreferNoSchedule이고 toleration이 있으면 뜬다.',
+    },
+    margin: {
+      en: 'NoExecute also blocks scheduling, and evicts what runs.',
+      ko: 'NoExecute는 배치도 막고, 돌던 파드도 내보내요.',
+    },
+  },
+  {
+    code: 'S7',
+    topic: { en: 'Network topology', ko: '네트워크 토폴로지' },
+    claim: {
+      en: 'Network topology is considered to improve bandwidth and latency, e.g. same subnet.',
+      ko: '네트워크 토폴로지를 고려해 같은 서브넷에 배치한다.',
+    },
+    margin: {
+      en: 'Not by default: topology labels, affinity or an own plugin do it.',
+      ko: '기본으로는 아니에요. 토폴로지 라벨과 어피니티, 또는 직접 만든 플러그인이 해요.',
+    },
+  },
+  {
+    code: 'S8',
+    topic: { en: 'Spreading', ko: '분산' },
+    claim: {
+      en: 'Stability: spread containers over places to avoid a single point of failure.',
+      ko: '여러 위치에 분산해 단일 장애 지점을 피한다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'S9',
+    topic: { en: 'A custom scheduler', ko: '커스텀 스케줄러' },
+    claim: {
+      en: 'For special needs one can write a custom scheduler.',
+      ko: '특별한 요구가 있으면 커스텀 스케줄러를 만든다.',
+    },
+    margin: null,
+  },
 ];
 
 const controllers: readonly Claim[] = [

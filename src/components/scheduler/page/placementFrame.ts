@@ -92,7 +92,7 @@ export function stageOf(input: PlacementInput): Stage {
   };
 }
 
-/** The way to the numbers stands in the upper right corner. */
+/** The upper right corner is for the way to the numbers, on a phone for the time that has passed. */
 const CORNER = { width: 72, height: 52 };
 /** Between two pods. */
 export const SEAM = 4;
@@ -147,7 +147,7 @@ export function frameOf(stage: Stage, foot: number): Frame {
 }
 
 /** It takes no room any more. */
-function isOver({ pod: { status } }: StagedPod): boolean {
+export function isOver({ pod: { status } }: StagedPod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed';
 }
 
