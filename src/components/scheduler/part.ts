@@ -4,11 +4,12 @@ import { keyOf } from '../../kube/api';
 import { connect } from '../../kube/client/apiClient';
 import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
-import type { SimPart } from '../contract';
+import type { Refused, SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { type Configuration, schedulerNameOf } from './configuration';
 import { viewScheduler } from './observe';
 import { NO_NODES } from './sim/nodeCache';
+import { compiled, fetchCel } from './sim/plugins/expression';
 import { schedulerProcess } from './sim/scheduler';
 import { NO_PODS } from './sim/schedulingQueue';
 import type { NodeScore, PluginScore, SchedulerState } from './types';
@@ -24,6 +25,16 @@ export const scheduler: SimPart = {
       state: stateOf(name, kube as KubeSpec, seed), // there are names only then
       starts: true,
     })),
+  // Settings and the verb have it under the same name.
+  prepare: async (written) => {
+    if (JSON.stringify(written).includes('"expression":')) await fetchCel();
+  },
+  refused: (_world, timeline, { kube }) => [
+    ...(kube?.scheduler.expressions ?? []).flatMap(({ path, source }) =>
+      mistakesIn(source, ['cluster', 'scheduler', ...path]),
+    ),
+    ...timeline.flatMap(({ expression }, i) => mistakesIn(expression, ['timeline', i])),
+  ],
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   outcomeFrom: 'scheduler',
   outcome: ({ world }) => ({
@@ -56,6 +67,13 @@ function pointsOf(scores: readonly NodeScore[]) {
       return [node, { total, deciding, ...Object.fromEntries(each) }];
     }),
   );
+}
+
+function mistakesIn(source: unknown, path: Refused['path']): Refused[] {
+  const made = typeof source === 'string' ? compiled(source) : null;
+  if (made === null || typeof made === 'function') return [];
+  const remedy = 'mend the expression: until then each pod that it should score stays Pending';
+  return [{ path: [...path, 'expression'], message: made.message, remedy }];
 }
 
 function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
