@@ -252,6 +252,16 @@ test('the end sets the note apart from its correction, and its task goes along i
   await expect(page.locator('.challenge')).toContainText('Delete all three pods');
 });
 
+test('a pod in the picture is an answer, and a wrong one gets its own reason', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/preemption?lang=en');
+  const pods = page.locator('.candidates').getByRole('button');
+  await expect(pods).toHaveCount(3);
+  await pods.last().click();
+  await expect(page.locator('.option.was')).toContainText('report-');
+  await expect(page.locator('.option.not')).toContainText('mail matters more');
+});
+
 test('a task offers to play once something was done while time stands', async ({ page }) => {
   await toTheEndOf(page, 8);
   await page.getByRole('button', { name: 'Explore from here' }).click();

@@ -130,10 +130,7 @@ const scheduler: readonly Claim[] = [
       en: 'Node affinity: ‘required…’ leaves the pod unscheduled when no node fits, ‘preferred…’ places it anyway.',
       ko: 'required는 맞는 노드가 없으면 배치하지 않고, preferred는 없어도 어딘가에 둔다.',
     },
-    margin: {
-      en: 'Required filters, preferred scores; both are ignored once the pod runs.',
-      ko: 'required는 걸러 내고 preferred는 점수를 줘요. 파드가 뜬 뒤에는 둘 다 보지 않아요.',
-    },
+    margin: null,
   },
   {
     code: 'S5',
@@ -142,10 +139,7 @@ const scheduler: readonly Claim[] = [
       en: 'Anti-affinity with two replicas puts the two pods on different nodes.',
       ko: 'anti-affinity를 주면 레플리카 두 개가 서로 다른 노드에 뜬다.',
     },
-    margin: {
-      en: 'The required form leaves a third replica on two nodes Pending.',
-      ko: '필수 규칙이면 노드가 둘일 때 세 번째 레플리카는 Pending이에요.',
-    },
+    margin: null,
   },
   {
     code: 'S6',

@@ -49,7 +49,7 @@ export function Words({ segments, lang }: Said) {
         const key = `${index} ${segment.kind}`;
         switch (segment.kind) {
           case 'text':
-            return segment.text;
+            return <Unbroken key={key} text={segment.text} />;
           case 'code':
             return <code key={key}>{segment.text}</code>;
           case 'fact':
@@ -69,6 +69,19 @@ export function Words({ segments, lang }: Said) {
         }
         return null;
       })}
+    </>
+  );
+}
+
+/** No line ends within a name such as node-2. */
+function Unbroken({ text }: { readonly text: string }) {
+  const found = /[a-z]+-[a-z]?\d+[가-힣]*/.exec(text);
+  if (found === null) return text;
+  return (
+    <>
+      {text.slice(0, found.index)}
+      <span className="unbroken">{found[0]}</span>
+      <Unbroken text={text.slice(found.index + found[0].length)} />
     </>
   );
 }

@@ -7,7 +7,15 @@ export const schedulerNames: Names = {
   entities: { scheduler: names },
   processes: { scheduler: names },
   machines: names,
-  happenings: ['scheduled', 'unschedulable', 'reserved', 'bound', 'bindingRejected', 'preempted'],
+  happenings: [
+    'scheduled',
+    'unschedulable',
+    'reserved',
+    'bound',
+    'bindingRejected',
+    'preempted',
+    'leaseReleased',
+  ],
   lanes: { scheduler: { en: 'sched', ko: 'sched' } },
   found: {
     scheduler: ({ id, name }: SchedulerView) => ({ id, title: { en: name, ko: name }, words: id }),
