@@ -14,6 +14,7 @@ metadata:
   minutes: 4
 seed: 42
 until: 65s
+panels: [scheduler]
 cluster:
   etcd: { members: 1 }
   nodes: [{ name: node-1, labels: { disk: ssd } }, { name: node-2 }]

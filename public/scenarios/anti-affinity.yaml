@@ -14,6 +14,7 @@ metadata:
   minutes: 3
 seed: 42
 until: 50s
+panels: [scheduler]
 cluster:
   etcd: { members: 1 }
   nodes: [{ name: node-1 }, { name: node-2 }, { name: node-3, later: true }]

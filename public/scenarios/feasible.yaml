@@ -14,6 +14,7 @@ metadata:
   minutes: 4
 seed: 42
 until: 45s
+panels: [scheduler]
 cluster:
   etcd: { members: 1 }
   nodes:

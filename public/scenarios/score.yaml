@@ -14,6 +14,7 @@ metadata:
   minutes: 4
 seed: 42
 until: 30s
+panels: [scheduler]
 cluster:
   etcd: { members: 1 }
   nodes: [{ name: node-1 }, { name: node-2, images: ["example.com/model:1"] }]

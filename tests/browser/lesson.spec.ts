@@ -31,6 +31,8 @@ for (const id of WATCHED)
         // Every step stands at once: what plays first would be pressed to its end instead of on.
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
+        // No key leads on before the first scene has come.
+        await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
         const keys = keysThrough(id);
         const faults: string[] = [];
         for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {

@@ -28,6 +28,11 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const topic = useOrreryState(({ run }) => run?.input.scenario.topic);
   const at = useScreen(({ shot }) => shot?.at ?? 0);
   const step = useScreen(({ shot }) => shot?.step ?? 0);
+  // How it once got its node is not what one asks of a pod that ends.
+  const isLeaving = useScreen(({ shot }) => {
+    const one = shot?.objects.get(selection);
+    return one?.kind === 'pod' && one.isEnding;
+  });
   // The run is asked where the film stands, and the film waits meanwhile.
   useEffect(() => {
     screening.pause();
@@ -84,7 +89,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const name = called(own);
   // Why a pod is on its node takes scores, which are lessons of their own.
   const isOpen = topic === 'scheduler' || !selection.startsWith('pod/');
-  const found = isOpen ? answer : null;
+  const found = isOpen && !isLeaving ? answer : null;
   const said =
     found === null ? (label ?? why.nothing) : why.sentence[found.code](named(found.values));
   const reason = found === null ? null : reasonOf(found.reasons, own);
@@ -125,8 +130,8 @@ export default function LessonCard({ selection, stage, size }: Props) {
           </p>
         )}
         <p className="ways">
-          {/* A line or an empty place has no inside. */}
-          {selection.includes('/') && (
+          {/* A line, a zone or an empty place has no inside. */}
+          {selection.includes('/') && !selection.startsWith('zone/') && (
             <button type="button" className="link" onClick={() => moves.explore(selection)}>
               {words.inside(selection.startsWith('event/') ? '' : name)}
             </button>
@@ -154,7 +159,7 @@ function reasonOf(reasons: Reasons, name: string) {
           .map(({ values }) => values.member)
           .sort()
           .join(', ')
-      : name;
+      : String(main.values.member ?? name);
   return { who, code: main.code, values: main.values };
 }
 

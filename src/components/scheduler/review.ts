@@ -1,6 +1,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import { keyOf } from '../../kube/api';
 import type { KubeObject, Node, Pod } from '../../kube/types';
+import type { ClusterWorld, Past } from '../contract';
 import { schedulerNameOf } from './configuration';
 import {
   filterFor,
@@ -12,8 +13,9 @@ import {
   scoreNodes,
 } from './sim/algorithm';
 import { cacheOf, LISTED, snapshotOf } from './sim/nodeCache';
+import { profileFor } from './sim/plugins';
 import { requestsOf } from './sim/podRequests';
-import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
+import type { NodeInfo, NodeReview, Review, SchedulerState, Snapshot } from './types';
 
 /**
  * A search, done again for somebody who watches: by the scheduler's own functions, and with what it has no time for.
@@ -85,4 +87,29 @@ export function snapshotFrom(objects: readonly KubeObject[]): Snapshot {
   const cache = cacheOf(all<Node>('Node'), placed);
   const owners = [...all('StatefulSet'), ...all('ReplicationController')];
   return { ...snapshotOf(cache, 0, nominated, Object.fromEntries(informers)), owners };
+}
+
+export function schedulersIn({ entities }: ClusterWorld): SchedulerState[] {
+  const found: SchedulerState[] = [];
+  for (const [id, { state }] of entities)
+    if (id.startsWith('scheduler/')) found.push(state as SchedulerState); // only they are founded so
+  return found;
+}
+
+/** The scheduler whose search ends in `event`, just before that. */
+export function searcherAt(history: Past, event: number): SchedulerState | undefined {
+  const to = history.event(event)?.to;
+  return schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
+}
+
+/** The search that ended in `event`, on what it knew. */
+export function reviewAt(history: Past, event: number): Review | null {
+  const state = searcherAt(history, event);
+  if (state?.cycle == null) return null;
+  const { queued, snapshot } = state.cycle;
+  const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
+  return {
+    ...reviewOf(profileFor(state, queued.pod), queued.pod, snapshot),
+    node: String(drawn ?? ''),
+  };
 }

@@ -76,22 +76,19 @@ const right = ({ x, width }: Area) => x + width;
 const bottom = ({ y, height }: Area) => y + height;
 
 function wordsOf(marks: readonly Mark[]) {
-  // A place that is left shows its name only once the pod is gone from it.
-  return marks
-    .filter(({ look }) => look !== 'vacated')
-    .flatMap((mark) =>
-      (mark.words ?? []).map(({ text, x, y, size, look }) => {
-        const width = widthOf(text, size, look);
-        const before = look.includes('middle') ? width / 2 : look.includes('right') ? width : 0;
-        return {
-          text,
-          x: mark.x + x - before,
-          y: mark.y + y - size / 2,
-          width: width - 0.1,
-          height: size,
-        };
-      }),
-    );
+  return marks.flatMap((mark) =>
+    (mark.words ?? []).map(({ text, x, y, size, look }) => {
+      const width = widthOf(text, size, look);
+      const before = look.includes('middle') ? width / 2 : look.includes('right') ? width : 0;
+      return {
+        text,
+        x: mark.x + x - before,
+        y: mark.y + y - size / 2,
+        width: width - 0.1,
+        height: size,
+      };
+    }),
+  );
 }
 
 describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
@@ -159,6 +156,12 @@ test('a pod sticks out of a node that has no room for it, and of no other', () =
     ['node/node-1', true],
     ['node/node-3', false],
   ]);
+});
+
+test('a pod that is sent away says by whom', () => {
+  expect(thing(stepOf('taints', 6).marks(), 'pod/default/a').is?.label).toContain(
+    'Taint manager: deleting due to NoExecute taint',
+  );
 });
 
 test('a pod is seen on its way to its node', () => {

@@ -77,6 +77,13 @@ export function castOf({ objects }: FigureProps['instant']): Cast {
 
 const NARROW = 640;
 
+const PHONE = { width: 358, height: 360 };
+
+/** A room between a phone's and a desk's has the phone's picture, larger by this much. */
+export function zoomOf({ width, height }: Area): number {
+  return width < NARROW ? Math.max(1, Math.min(width / PHONE.width, height / PHONE.height)) : 1;
+}
+
 export function stageOf(input: PlacementInput): Stage {
   const { ever, room } = input;
   const cast = castOf(input.instant);

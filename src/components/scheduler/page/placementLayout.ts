@@ -15,7 +15,16 @@ import {
 import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from './placementMarks';
 import { knotOf, ropeMarks } from './placementRope';
 import { bySchedulers, byUse } from './placementUse';
-import { cpuOf, namesOf, needsOf, notesOf, sayNode, sayVerdict, texts } from './placementWords';
+import {
+  cpuOf,
+  namesOf,
+  needsOf,
+  notesOf,
+  sayNode,
+  sayPod,
+  sayVerdict,
+  texts,
+} from './placementWords';
 import { type Arrangement, inZones, spreadOut } from './placementZones';
 
 /** One instant of the placement figure. A new layer is a function from the frame to marks, and a line here. */
@@ -76,6 +85,11 @@ function turnOf({ boxes }: Frame, box: NodeBox): readonly [number, number] {
   return [end - 0.25 / boxes.length, end];
 }
 
+/** Sentences name the nodes that are drawn with their pods. */
+function nameSizeOf({ form, head, big, small }: Frame, { width }: NodeBox): number {
+  return form !== 'cards' && head >= 34 && width >= 400 ? big : small;
+}
+
 function nodeMark(frame: Frame, box: NodeBox): Mark {
   const { pad, head, small, form, lang } = frame;
   const { id, name, x, y, width, height } = box;
@@ -95,14 +109,21 @@ function nodeMark(frame: Frame, box: NodeBox): Mark {
     height,
     span: verdict === undefined ? [0, 1] : turnOf(frame, box),
     words: [
-      { ...line, text: name, x: pad, look: state === 'feasible' ? 'mono strong' : 'mono' },
+      {
+        ...line,
+        size: nameSizeOf(frame, box),
+        text: name,
+        x: pad,
+        look: state === 'feasible' ? 'mono strong' : 'mono',
+      },
       ...(form === 'cards' ? [] : [cpu]),
     ],
   };
 }
 
 /** What people have put on a node; what Kubernetes writes on every one is no news. */
-function tagMarks({ show, lang, pad, head, big, small, subject }: Frame, box: NodeBox): Mark[] {
+function tagMarks(frame: Frame, box: NodeBox): Mark[] {
+  const { show, lang, pad, head, big, small, subject } = frame;
   const words = texts[lang];
   const { metadata, spec, status } = box.node;
   const image = subject?.pod.spec.containers[0]?.image ?? '';
@@ -119,7 +140,7 @@ function tagMarks({ show, lang, pad, head, big, small, subject }: Frame, box: No
       does: words.effects[effect],
     })),
   ].filter(({ layer }) => show.has(layer));
-  let x = box.x + 2 * pad + widthOf(box.name, small, 'mono');
+  let x = box.x + 2 * pad + widthOf(box.name, nameSizeOf(frame, box), 'mono');
   const room = box.x + box.width - x - 4 * small;
   const size =
     head >= 34 && widthOf(tags.map(({ text }) => `${text}  `).join(''), big, 'mono') <= room
@@ -241,7 +262,7 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
         y: y + Math.floor(i / columns) * (size.height + SEAM),
       };
       places.set(one.id, place);
-      if (needs.length === 0) return;
+      if (needs.length === 0 || isWaiting(one)) return;
       const words = form === 'cards' || party.length > 1 ? [] : podWords(frame, one, place, []);
       marks.push({
         ...place,
@@ -316,12 +337,14 @@ function podWords(
       ? []
       : fitted(notes, [small, 12], width - 2, { x, y: y + size * 0.58, look: 'middle' });
   const line = { x, y: y - note.length * small * 0.6, look: 'mono middle' };
-  const names = [size, small].flatMap((own) => fitted(namesOf(one), [own], width - 4, line));
+  const names = [size, small].flatMap((own) =>
+    fitted(namesOf(one), [own], width - (own > 14 ? 16 : 4), line),
+  );
   return [...names.slice(0, 1), ...note];
 }
 
 function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
-  const { metadata, spec } = one.pod;
+  const { metadata } = one.pod;
   const notes = notesOf(one, frame);
   const words = frame.form === 'cards' ? [] : podWords(frame, one, area, notes);
   if (frame.form === 'rope' && isWaiting(one) && words.length === 0)
@@ -332,7 +355,7 @@ function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
       size: frame.small,
       look: 'mono middle quiet',
     });
-  const label = texts[frame.lang].pod(metadata.name, cpuOf(one.requests.cpu), spec.nodeName ?? '');
+  const label = sayPod(one, frame.lang);
   return {
     ...area,
     key: metadata.uid,

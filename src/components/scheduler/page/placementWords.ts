@@ -129,6 +129,17 @@ export function sayVerdict(refusal: PluginRefusal | undefined, { pods }: Cast, l
   return sayRefusal(refusal, lang);
 }
 
+/** For its card. Whoever sends a pod away writes on it why. */
+export function sayPod(
+  { pod: { metadata, spec, status }, requests }: StagedPod,
+  lang: Lang,
+): string {
+  const why = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.message;
+  return why === undefined
+    ? texts[lang].pod(metadata.name, cpuOf(requests.cpu), spec.nodeName ?? '')
+    : texts[lang].sentAway(metadata.name, why);
+}
+
 /** For its card: every reason, with the plugin that has found it. */
 export function sayNode(
   { name, allocatable, requested }: StagedNode,
@@ -183,6 +194,7 @@ export const texts = {
     pod: (name: string, cpu: string, node: string) =>
       `${name} requests ${cpu} and ${node === '' ? 'has no node' : `is on ${node}`}.`,
     promised: (used: string, all: string) => `${used} of ${all} are promised to pods.`,
+    sentAway: (name: string, why: string) => `${name} has to leave: “${why}”`,
     passes: 'no filter objects.',
     needs: 'needs',
     memory: (amount: string) => `${amount} memory`,
@@ -244,6 +256,7 @@ export const texts = {
     pod: (name: string, cpu: string, node: string) =>
       `${name}: ${cpu}를 요청했고 ${node === '' ? '아직 노드가 없어요' : `${node}에 있어요`}.`,
     promised: (used: string, all: string) => `${all} 중 ${used}가 파드에 약속돼 있어요.`,
+    sentAway: (name: string, why: string) => `${name} 파드는 떠나야 해요: “${why}”`,
     passes: '모든 필터를 통과해요.',
     needs: '필요한 것',
     memory: (amount: string) => `메모리 ${amount}`,

@@ -44,6 +44,20 @@ export interface Plugin {
   reserve?(pod: Pod, node: Node, snapshot: Snapshot): readonly KubeObject[];
   /** What it has reserved is written; then it is asked each second whether the pod can be bound. */
   preBind?(binding: PreBinding): PreBound;
+  /** No extension point: what it counts to spread a pod, for whoever watches. */
+  spreads?(pod: Pod, snapshot: Snapshot): readonly Spread[];
+}
+
+export interface Spread {
+  readonly topologyKey: string;
+  readonly maxSkew: number;
+  readonly minDomains?: number;
+  readonly isHard: boolean;
+  /** The pod has no constraints of its own. */
+  readonly isDefault: boolean;
+  readonly countsItself: boolean;
+  /** null = the node takes no part. */
+  countOn(node: NodeInfo): number | null;
 }
 
 export interface PreBinding {
