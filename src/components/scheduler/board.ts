@@ -6,16 +6,16 @@ import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { runIndex } from '../noted';
-import { schedulerNameOf } from './configuration';
 import { type Case, comparisonOf, floorOf, treeOf } from './nodeViews';
 import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
+import { schedulerNameOf } from './schedulerConfig';
 import { type Sheet, sheetOf } from './sheet';
 import { priorityOf } from './sim/nodeCache';
 import { isResponsible, profileFor } from './sim/plugins';
 import { flushedAt } from './sim/schedulingQueue';
 import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
 
-/** What the board asks of a run. Pods go by their keys, `default/web`; no answer grows with their number. */
+/** What the board asks of a run. Pods go by their keys, `default/web`. */
 
 export interface Board {
   /** The one that was asked for if it exists, else one that was refused, else the last that was placed; null = none. */

@@ -1,9 +1,9 @@
 import { keyOf } from '../../kube/api';
 import { milliValueOf, unitsOf } from '../../kube/quantity';
 import type { Pod } from '../../kube/types';
-import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './configuration';
 import { distinctRefusals } from './refusalWords';
 import { reviewOf } from './review';
+import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './schedulerConfig';
 import { longestOf, type Named, ranked, type Shelf, shelve, ZONE } from './sheet';
 import type { Spread } from './sim/framework';
 import { labelOf } from './sim/nodeCache';
@@ -33,6 +33,8 @@ export interface Floor extends Named {
   readonly boxes: Shelf<Box>;
   /** Of the largest nodes. */
   readonly most: Extent;
+  /** The pod requests no memory, so that of others is nothing to it. */
+  readonly isFlat: boolean;
   readonly pods: number;
   readonly feasible: number;
 }
@@ -61,6 +63,7 @@ export function floorOf(found: Case): Floor {
     names: boxes.map(({ name }) => name).join('\n'),
     boxes: shelve(boxes),
     most: [most(0), most(1)],
+    isFlat: !requestsOf(found.pod).requests.memory,
     pods: sumOf(boxes, ({ tiles }) => tiles.length),
     feasible: boxes.filter(isFeasible).length,
   };
