@@ -31,6 +31,8 @@ for (const id of WATCHED)
         // Every step stands at once: what plays first would be pressed to its end instead of on.
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
+        // No key leads on before the first scene has come.
+        await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
         const keys = keysThrough(id);
         const faults: string[] = [];
         for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
@@ -250,6 +252,16 @@ test('the end sets the note apart from its correction, and its task goes along i
   await expect(page.locator('.end .holds')).toHaveText('In fact');
   await page.getByRole('button', { name: 'Explore from here' }).click();
   await expect(page.locator('.challenge')).toContainText('Delete all three pods');
+});
+
+test('a pod in the picture is an answer, and a wrong one gets its own reason', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/preemption?lang=en');
+  const pods = page.locator('.candidates').getByRole('button');
+  await expect(pods).toHaveCount(3);
+  await pods.last().click();
+  await expect(page.locator('.option.was')).toContainText('report-');
+  await expect(page.locator('.option.not')).toContainText('mail matters more');
 });
 
 test('a task offers to play once something was done while time stands', async ({ page }) => {

@@ -115,6 +115,33 @@ const scheduler: readonly Claim[] = [
     },
   },
   {
+    code: 'S3',
+    topic: { en: 'Choosing by nodeSelector', ko: 'nodeSelector로 고르기' },
+    claim: {
+      en: 'nodeSelector: label nodes, name the label in the pod (listed under scoring).',
+      ko: 'nodeSelector는 라벨로 노드를 지정한다(스코어링 항목).',
+    },
+    margin: { en: 'It is a filter.', ko: '필터예요.' },
+  },
+  {
+    code: 'S4',
+    topic: { en: 'Node affinity', ko: '노드 어피니티' },
+    claim: {
+      en: 'Node affinity: ‘required…’ leaves the pod unscheduled when no node fits, ‘preferred…’ places it anyway.',
+      ko: 'required는 맞는 노드가 없으면 배치하지 않고, preferred는 없어도 어딘가에 둔다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'S5',
+    topic: { en: 'Anti-affinity', ko: '안티어피니티' },
+    claim: {
+      en: 'Anti-affinity with two replicas puts the two pods on different nodes.',
+      ko: 'anti-affinity를 주면 레플리카 두 개가 서로 다른 노드에 뜬다.',
+    },
+    margin: null,
+  },
+  {
     code: 'S6',
     topic: { en: 'Taints and tolerations', ko: '테인트와 톨러레이션' },
     claim: {

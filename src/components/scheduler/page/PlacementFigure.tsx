@@ -2,14 +2,18 @@ import './placement.css';
 import { type PointerEvent, useState } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import type { FigureProps } from '../../panel';
+import { zoomOf } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
 import { blend, drawPlacement } from './placementMarks';
 import { texts } from './placementWords';
 
 /** Pods and the nodes that they may or may not go to, as a lesson's picture. */
 export default function PlacementFigure(props: FigureProps) {
-  const { instant, size, room, show, ever = show, glide, lang, onSelect } = props;
+  const { instant, size, show, ever = show, glide, lang, onSelect } = props;
   const [pointed, setPointed] = useState<string | null>(null);
+  const zoom = zoomOf(props.room);
+  const { x, y, width, height } = props.room;
+  const room = { x: x / zoom, y: y / zoom, width: width / zoom, height: height / zoom };
   const input = { instant, room, show, ever, lang, selection: pointed ?? props.selection };
   const from = layoutPlacement({ ...input, show: glide?.shown ?? show });
   const to =
@@ -25,9 +29,9 @@ export default function PlacementFigure(props: FigureProps) {
       <Drawing
         className="placement-drawing"
         caption={texts[lang].caption}
-        marks={{ ...size, marks }}
+        marks={{ width: size.width / zoom, height: size.height / zoom, marks }}
         draw={drawPlacement}
-        scale={1}
+        scale={zoom}
         onSelect={onSelect}
       />
     </div>

@@ -49,6 +49,9 @@ export interface NodeBox extends Area, StagedNode {
 
 export const isWaiting = ({ pod }: StagedPod): boolean => !pod.spec.nodeName;
 
+export const isSpokenOf = ({ parties }: Cast, one: StagedPod): boolean =>
+  parties.some((party) => party.includes(one));
+
 /** Objects know their age to the second. */
 const TOGETHER = 1_000_000;
 
@@ -74,6 +77,13 @@ export function castOf({ objects }: FigureProps['instant']): Cast {
 
 const NARROW = 640;
 
+const PHONE = { width: 358, height: 360 };
+
+/** A room between a phone's and a desk's has the phone's picture, larger by this much. */
+export function zoomOf({ width, height }: Area): number {
+  return width < NARROW ? Math.max(1, Math.min(width / PHONE.width, height / PHONE.height)) : 1;
+}
+
 export function stageOf(input: PlacementInput): Stage {
   const { ever, room } = input;
   const cast = castOf(input.instant);
@@ -89,7 +99,7 @@ export function stageOf(input: PlacementInput): Stage {
   };
 }
 
-/** The way to the numbers stands in the upper right corner. */
+/** The upper right corner is for the way to the numbers, on a phone for the time that has passed. */
 const CORNER = { width: 72, height: 52 };
 /** Between two pods. */
 export const SEAM = 4;
@@ -124,7 +134,11 @@ export function frameOf(stage: Stage, foot: number): Frame {
           }
         : { x: area.x + pad, y: area.y + head };
     for (const one of pods) {
-      if (one.pod.spec.nodeName !== node.name || isOver(one) || !(one.isNew || show.has('pods')))
+      if (
+        one.pod.spec.nodeName !== node.name ||
+        isOver(one) ||
+        !(isSpokenOf(stage, one) || show.has('pods'))
+      )
         continue;
       seats.set(one.id, { ...free, ...sizeOf(one) });
       free.x += (form === 'cards' ? -1 : 1) * (sizeOf(one).width + SEAM);
@@ -168,7 +182,7 @@ function asCards({ nodes, isNarrow }: Stage, space: Area): Arranged {
       height,
     })),
     unit: 0,
-    tall: isNarrow ? 16 : height < 120 ? 24 : 40,
+    tall: isNarrow ? 16 : height < 100 || width < 200 ? 24 : height < 130 ? 32 : 40,
     pad: isNarrow ? 6 : width < 250 ? 14 : 24,
     head: isNarrow ? 22 : Math.min(56, height * 0.38),
   };
