@@ -60,7 +60,8 @@ export async function benchScheduler(): Promise<Figures> {
     wishes: object,
     { place = search, count = 2_000, cpu = '100m' } = {},
   ) => {
-    const seconds = [1, 2, 3].map(() => {
+    // As with W: once to warm up, then the median of five.
+    const [, ...seconds] = Array.from({ length: 6 }, () => {
       const pods = Array.from({ length: count }, (_, i) => podOf('web', i, cpu, wishes));
       return cpuSeconds(() => {
         const { placed } = place(state, pods);
@@ -80,8 +81,8 @@ export async function benchScheduler(): Promise<Figures> {
     ...speed,
     ...rate('plain', {}),
     ...rate('hard zone spread', SPREAD),
-    ...rate('anti-affinity', APART),
-    ...rate('preemption', { priority: 1 }, { count: 30, cpu: '3' }),
+    ...rate('anti-affinity', APART, { count: 1_000 }),
+    ...rate('preemption', { priority: 1 }, { count: 15, cpu: '3' }),
     ...rate('cycle machines', {}, { place: cycle }),
     ...once,
   };
@@ -95,7 +96,7 @@ function search({ cache: before, release }: SchedulerState, pods: readonly Pod[]
     const snapshot = snapshotOf(cache, next);
     const found = findFeasibleNodes(profile, pod, snapshot);
     next = found.next;
-    const [best] = scoreNodes(profile, pod, found.feasible, { snapshot }).tied;
+    const [best] = scoreNodes(profile, pod, found, { snapshot }).tied;
     if (best !== undefined) return placePod(cache, pod, best);
     const { preemption } = giveUp(profile, pod, snapshot, found);
     if (preemption === null) return cache;

@@ -27,7 +27,7 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
   const { feasible, refused } = found;
   const { scores, tied, ...failure } =
     feasible.length > 1
-      ? scoreNodes(profile, pod, feasible, { snapshot, isWatched: true })
+      ? scoreNodes(profile, pod, found, { snapshot, isWatched: true })
       : { scores: [], tied: feasible };
   const given = feasible.length === 0 ? giveUp(profile, pod, snapshot, found) : null;
   const filters = profile

@@ -185,6 +185,8 @@ export interface SchedulingCycle {
 /** What came of asking the nodes. */
 export interface Filtered
   extends Pick<Attempt, 'refused' | 'refusals' | 'narrowedBy' | 'feasible'> {
+  /** Of the feasible nodes in the snapshot's order, where the search has come by them. */
+  readonly places?: readonly number[];
   /** Where the next search begins. */
   readonly next: number;
 }

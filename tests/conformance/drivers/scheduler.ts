@@ -198,7 +198,12 @@ function refusalOf(
 function scored(given: Case): object {
   const snapshot = snapshotIn(given);
   const feasible = snapshot.order.filter((node) => !given.infeasibleNodes?.includes(node));
-  const { scores } = scoreNodes(aloneIn(given), given.pod, feasible, { snapshot, isWatched: true });
+  const { scores } = scoreNodes(
+    aloneIn(given),
+    given.pod,
+    { feasible },
+    { snapshot, isWatched: true },
+  );
   if (scores.every(({ plugins }) => plugins.length === 0)) return { skip: true };
   return { scores: Object.fromEntries(scores.map(({ node, total }) => [node, total])) };
 }
@@ -285,7 +290,12 @@ function cycled(given: Case): CaseFailure | null {
   const found = findFeasibleNodes(profile, pod, snapshot);
   const isFound = found.feasible.length > 0;
   const several = found.feasible.length > 1 ? found.feasible : [];
-  const { scores, tied } = scoreNodes(profile, pod, several, { snapshot, isWatched: true });
+  const { scores, tied } = scoreNodes(
+    profile,
+    pod,
+    { feasible: several },
+    { snapshot, isWatched: true },
+  );
   const { wording, preemption } = isFound
     ? { wording: undefined, preemption: null }
     : giveUp(profile, pod, snapshot, found);

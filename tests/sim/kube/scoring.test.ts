@@ -150,7 +150,12 @@ it.each([
 it('an attempt remembers the best scores, and all nodes that tie', () => {
   const snapshot = snapshotFrom(MANY);
   const scored = (isWatched: boolean) =>
-    scoreNodes(profileOf(RELEASE), podOf('web'), snapshot.order, { snapshot, isWatched });
+    scoreNodes(
+      profileOf(RELEASE),
+      podOf('web'),
+      { feasible: snapshot.order },
+      { snapshot, isWatched },
+    );
   const all = scored(true).scores;
   expect(all.slice(0, 25)).toMatchObject(scored(false).scores);
   expect(scored(false).tied).toHaveLength(

@@ -55,22 +55,24 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   const enough = profile.some(({ weight }) => weight > 0)
     ? feasibleNodesToFind(worth.length, profile.percentageOfNodesToScore)
     : 1;
-  const { at, placeOf } = nodesOf(snapshot);
+  const { at, placeOf, isOpen } = nodesOf(snapshot);
+  const askedOfOpen = asked.filter(({ passesOpenNodes }) => !passesOpenNodes);
   const promised = new Set(snapshot.nominated.map(({ node }) => node));
   const refusals: NodeRefusal[] = [];
-  const feasible: string[] = [];
-  for (let i = 0; i < worth.length && feasible.length < enough; i += 1) {
+  const places: number[] = [];
+  for (let i = 0; i < worth.length && places.length < enough; i += 1) {
     const name = worth[(start + i) % worth.length] as string; // within the list
-    const place = placeOf(name);
+    const place = worth === order ? (start + i) % order.length : placeOf(name);
     const refusal =
       promised.size > 0 && promised.has(name)
         ? filterBeside(asked, pod, at(place), snapshot)
-        : filter(asked, pod, at(place), place);
-    if (refusal === null) feasible.push(name);
+        : filter(isOpen(place) ? askedOfOpen : asked, pod, at(place), place);
+    if (refusal === null) places.push(place);
     else refusals.push(refusal);
   }
+  const feasible = places.map((place) => order[place] as string); // within the order
   const next = order.length === 0 ? 0 : (start + feasible.length + refusals.length) % order.length;
-  return { refused: null, refusals, feasible, narrowedBy, next };
+  return { refused: null, refusals, feasible, places, narrowedBy, next };
 }
 
 /** Asks all filters of a profile about one node, as it is in the snapshot or with other pods on it. */
@@ -79,7 +81,7 @@ export function filterFor(profile: Profile, pod: Pod, snapshot: Snapshot): Failu
   return (node) => filterBeside(asked, pod, node, snapshot);
 }
 
-type Asked = Required<Pick<Plugin, 'name' | 'filter'>>;
+type Asked = Required<Pick<Plugin, 'name' | 'filter'>> & { readonly passesOpenNodes: boolean };
 
 interface PreFilteredPod {
   readonly refused: PluginRefusal | null;
@@ -102,10 +104,19 @@ export function preFilter(profile: Profile, pod: Pod, snapshot: Snapshot): PreFi
     const said = plugin.preFilter?.(pod, snapshot) ?? 'pass';
     if (said === 'skip') continue;
     if (said !== 'pass' && 'filter' in said) {
-      asked.push({ name: plugin.name, filter: (_, node, place) => said.filter(node, place) });
+      asked.push({
+        name: plugin.name,
+        filter: (_, node, place) => said.filter(node, place),
+        passesOpenNodes: false,
+      });
       continue;
     }
-    if (plugin.filter !== undefined) asked.push({ name: plugin.name, filter: plugin.filter });
+    if (plugin.filter !== undefined)
+      asked.push({
+        name: plugin.name,
+        filter: plugin.filter,
+        passesOpenNodes: plugin.passesOpenNodes === true,
+      });
     if (said === 'pass') continue;
     if ('refusal' in said)
       return { refused: { ...said.refusal, plugin: plugin.name }, names: null, narrowedBy, asked };
@@ -184,15 +195,15 @@ const REMEMBERED = 25;
 export function scoreNodes(
   profile: Profile,
   pod: Pod,
-  feasible: readonly string[],
+  found: Pick<Filtered, 'feasible' | 'places'>,
   { snapshot, isWatched = false }: { readonly snapshot: Snapshot; readonly isWatched?: boolean },
 ): Scored {
   const { at, placeOf } = nodesOf(snapshot);
-  const places = feasible.map(placeOf);
+  const { feasible, places = feasible.map(placeOf) } = found;
   const nodes = places.map(at);
   const columns = columnsOf(profile, pod, { nodes, places }, snapshot);
   if (typeof columns === 'string') return { scores: [], tied: [], error: columns };
-  const totals = nodes.map(() => 0);
+  const totals = new Array<number>(nodes.length).fill(0);
   for (const { scores, weight } of columns)
     for (let i = 0; i < totals.length; i += 1)
       totals[i] = (totals[i] ?? 0) + (scores[i] ?? 0) * weight;
@@ -242,12 +253,15 @@ function placesOfBest(totals: readonly number[], count: number): readonly number
   const totalAt = (i = 0) => totals[i] ?? 0;
   if (count >= totals.length) return [...totals.keys()].sort((a, b) => totalAt(b) - totalAt(a));
   const best: number[] = [];
-  totals.forEach((total, i) => {
-    let at = best.length;
-    while (at > 0 && totalAt(best[at - 1]) < total) at -= 1;
-    if (at < count) best.splice(at, 0, i);
-    if (best.length > count) best.pop();
-  });
+  let least = -1;
+  for (let i = 0; i < totals.length; i += 1) {
+    const total = totalAt(i);
+    if (total <= least) continue;
+    let at = Math.min(best.length, count - 1);
+    for (; at > 0 && totalAt(best[at - 1]) < total; at -= 1) best[at] = best[at - 1] ?? 0;
+    best[at] = i;
+    if (best.length === count) least = totalAt(best[count - 1]);
+  }
   return best;
 }
 

@@ -92,7 +92,7 @@ export function proceed(turn: SchedulerTurn): void {
     refuse(turn, cycle, { ...attempt, ...given, message });
     return;
   }
-  const { scores, tied, error: message } = scoreNodes(profile, pod, feasible, { snapshot });
+  const { scores, tied, error: message } = scoreNodes(profile, pod, found, { snapshot });
   if (message !== undefined) {
     move(turn, cycle, ['ERROR'], message);
     note(turn, 'unschedulable', { pod: keyOf(pod), message });

@@ -31,6 +31,8 @@ export interface Plugin {
   preFilter?(pod: Pod, snapshot: Snapshot): PreFiltered;
   /** `place`: in the snapshot's order, during the search itself; absent = the node may differ from the snapshot's. */
   filter?(pod: Pod, node: NodeInfo, place?: number): Refusal | null;
+  /** Its filter passes a node without cordon and taints, so a search need not fetch such a node for it. */
+  readonly passesOpenNodes?: true;
   /** When no node is left. */
   postFilter?(failure: Failure): PostFiltered;
   /** `skip`: it has no opinion on this pod. Who has to count first returns what scores by those counts. */

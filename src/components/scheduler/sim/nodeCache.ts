@@ -253,11 +253,15 @@ function tableOf(snapshot: Snapshot) {
       places: new Map(order.map((name, i) => [name, i])),
       list: order.map(emptyNode),
       usages: new Map<string, Usage>(),
+      labels: new Map<string, (string | undefined)[]>(),
+      open: order.map(() => false),
     }),
-    count: ({ places, list, usages }, node, sign) => {
+    count: ({ places, list, usages, labels, open }, node, sign) => {
       const place = places.get(node.name);
       if (place === undefined || sign === -1) return;
       list[place] = node;
+      open[place] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
+      for (const [key, values] of labels) values[place] = labelOf(node, key);
       for (const [resource, usage] of usages) enter(usage, resource, node, place);
     },
   });
@@ -282,17 +286,22 @@ export function usageOf(snapshot: Snapshot, resource: string): Usage {
   return usage;
 }
 
-/** The nodes in their order, likewise for one pass. `placeOf` is fastest when it is asked in that order. */
+/** One label of all nodes, likewise. */
+export function labelsOf(snapshot: Snapshot, key: string): readonly (string | undefined)[] {
+  const { list, labels } = tableOf(snapshot)();
+  const values = labels.get(key) ?? list.map((node) => labelOf(node, key));
+  labels.set(key, values);
+  return values;
+}
+
+/** The nodes in their order, likewise for one pass. */
 export function nodesOf(snapshot: Snapshot) {
-  const { order } = snapshot;
-  const { places, list } = tableOf(snapshot)();
-  let last = -1;
+  const { places, list, open } = tableOf(snapshot)();
   return {
     at: (place: number) => list[place] as NodeInfo, // within the order
-    placeOf: (name: string) => {
-      last = order[last + 1] === name ? last + 1 : (places.get(name) ?? -1);
-      return last;
-    },
+    /** Known to have neither cordon nor taint, as most nodes. */
+    isOpen: (place: number | undefined) => place !== undefined && open[place] === true,
+    placeOf: (name: string) => places.get(name) ?? -1,
   };
 }
 

@@ -4,8 +4,8 @@ import { type PluginFactory, unresolvable } from '../framework';
 export const nodeName: PluginFactory = () => ({
   name: 'NodeName',
   wokenBy: [{ resource: 'Node', actions: ['Add'] }],
-  filter: ({ spec: { nodeName = '' } }, { name }) =>
-    nodeName === '' || nodeName === name
+  filter: ({ spec: { nodeName = '' } }, node) =>
+    nodeName === '' || nodeName === node.name
       ? null
       : unresolvable("node(s) didn't match the requested node name", { wanted: nodeName }),
 });

@@ -24,6 +24,7 @@ export const nodeUnschedulable: PluginFactory = () => ({
       hint: (pod) => tolerates(pod, UNSCHEDULABLE),
     },
   ],
+  passesOpenNodes: true,
   filter: (pod, { node }) =>
     node === null || !isCordoned(node) || tolerates(pod, UNSCHEDULABLE)
       ? null

@@ -18,7 +18,7 @@ import {
   unresolvable,
   unschedulable,
 } from '../framework';
-import { aggregated, labelOf, type Tally, tally } from '../nodeCache';
+import { aggregated, labelOf, labelsOf, type Tally, tally } from '../nodeCache';
 import { isWanted } from './nodeAffinity';
 import { untolerated } from './taintToleration';
 
@@ -199,13 +199,14 @@ function filterOf(pod: Pod, constraints: readonly Constraint[], snapshot: Snapsh
   const counted = constraints.map((constraint) => {
     const counts = countsByDomain(pod, constraint, { snapshot, needed: constraints });
     const self = Number(chooses(constraint, pod, pod));
-    return { constraint, counts, emptiest: emptiestIn(counts()), self };
+    const domains = labelsOf(snapshot, constraint.topologyKey);
+ return { constraint, counts, domains, emptiest: emptiestIn(counts()), self };
   });
   return (node: NodeInfo, place?: number): Refusal | null => {
     const known = place === undefined ? (snapshot.nodes.get(node.name) ?? node) : node;
-    for (const { constraint, counts, emptiest, self } of counted) {
+    for (const { constraint, counts, domains, emptiest, self } of counted) {
       const { topologyKey, maxSkew, minDomains = 1 } = constraint;
-      const domain = labelOf(node, topologyKey);
+      const domain = place === undefined ? labelOf(node, topologyKey) : domains[place];
       if (domain === undefined)
         return unresolvable(`${UNMATCHED} (missing required label)`, { missing: topologyKey });
       const differs = known !== node && takesPart(node) && isIncluded(pod, node, constraint);

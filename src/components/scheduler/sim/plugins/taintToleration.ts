@@ -1,6 +1,7 @@
 import { isSince } from '../../../../kube/release';
 import type { Node, Pod, Taint } from '../../../../kube/types';
 import { normalizedReverse, type PluginFactory, unresolvable } from '../framework';
+import { nodesOf } from '../nodeCache';
 import { tolerates } from './taints';
 
 /** Taints keep pods away that do not tolerate them (plugins/tainttoleration). */
@@ -16,6 +17,7 @@ export const taintToleration: PluginFactory = (release) => ({
     },
     { resource: 'TargetPod', actions: ['UpdatePodToleration'] },
   ],
+  passesOpenNodes: true,
   filter: (pod, { node }) => {
     const taint = node === null ? undefined : untolerated(pod, node);
     if (taint === undefined) return null;
@@ -29,9 +31,14 @@ export const taintToleration: PluginFactory = (release) => ({
     const all = taintsOf(node).filter((one) => !isSoft(one) && !tolerates(pod, one));
     return unresolvable(reason, ...all.map((one) => ({ taint: printed(one) })));
   },
-  score: (pod, { node }) => (node?.spec?.taints === undefined ? 0 : disliked(pod, node).length),
-  operands: (pod, { node }) => disliked(pod, node).map((one) => ({ taint: printed(one) })),
-  normalize: normalizedReverse,
+  preScore: (_pod, _feasible, snapshot) => {
+    const { isOpen } = nodesOf(snapshot);
+    return {
+      score: (pod, info, _snapshot, place) => (isOpen(place) ? 0 : disliked(pod, info.node).length),
+      operands: (pod, { node }) => disliked(pod, node).map((one) => ({ taint: printed(one) })),
+      normalize: normalizedReverse,
+    };
+  },
 });
 
 function printed({ key, value = '', effect }: Taint): string {
