@@ -200,7 +200,7 @@ function filterOf(pod: Pod, constraints: readonly Constraint[], snapshot: Snapsh
     const counts = countsByDomain(pod, constraint, { snapshot, needed: constraints });
     const self = Number(chooses(constraint, pod, pod));
     const domains = labelsOf(snapshot, constraint.topologyKey);
- return { constraint, counts, domains, emptiest: emptiestIn(counts()), self };
+    return { constraint, counts, domains, emptiest: emptiestIn(counts()), self };
   });
   return (node: NodeInfo, place?: number): Refusal | null => {
     const known = place === undefined ? (snapshot.nodes.get(node.name) ?? node) : node;
