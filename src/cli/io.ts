@@ -6,6 +6,8 @@ export interface Io {
   readonly err: (text: string) => void;
   /** All of standard input. */
   readonly input: () => string;
+  /** The same, for what may be no UTF-8. */
+  readonly bytes?: () => Uint8Array;
 }
 
 /** Takes the words after its name, returns the exit code. */
@@ -15,4 +17,5 @@ export const processIo: Io = {
   out: (text) => process.stdout.write(text),
   err: (text) => process.stderr.write(text),
   input: () => readFileSync(0, 'utf8'),
+  bytes: () => readFileSync(0),
 };

@@ -14,6 +14,7 @@ import { simulate } from './simulate';
 /** `npm run sim -- FILE|ID|-|LINK …`: runs a scenario without a browser. Exit 0 = all expectations hold, 1 = one fails, 2 = invalid. */
 const USAGE = `usage: npm run sim -- FILE|ID|-|LINK [--seed N] [--until 60s] [--events N] [--json] [--trace out.jsonl] [--hash] [--histories DIR] [--link]
        npm run sim -- check HISTORY|- …   judges a recorded history
+       npm run sim -- explain POD|MESSAGE …   says why a pod is Pending
 
   FILE    a scenario document in YAML
   ID      a shipped scenario, such as minority-leader
@@ -33,6 +34,7 @@ const USAGE = `usage: npm run sim -- FILE|ID|-|LINK [--seed N] [--until 60s] [--
 export async function sim(args: readonly string[], io: Io): Promise<number> {
   const [word, ...rest] = args;
   if (word === 'check') return check(rest, io);
+  if (word === 'explain') return (await import('./explain')).explain(rest, io);
   let options: ReturnType<typeof readOptions>;
   try {
     options = readOptions(args);

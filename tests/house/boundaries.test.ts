@@ -18,7 +18,7 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
   [
     'components',
     /^src\/components\/(?!.*\/page\/(?!panels?\.ts))/,
-    /^(valibot|es-hangul|rfc6902)$/,
+    /^(valibot|es-hangul|js-yaml|rfc6902)$/,
   ],
   ['scenario', /^src\/scenario\//, /^(valibot|yaml)$/],
   ['player', /^src\/player\//, /^$/],

@@ -76,6 +76,8 @@ const node = v.strictObject({
     ),
     '110',
   ),
+  /** What else it offers, by name: `nvidia.com/gpu`. */
+  resources: v.optional(v.record(v.string(), quantity), {}),
   labels: v.optional(labels, {}),
   /** Short for its label. */
   zone: v.optional(name),

@@ -1,0 +1,68 @@
+/** A shop's cluster, for whoever has none at hand: 25 nodes, and four pods that wait, each for a reason of its own. */
+export function exampleDump(): string {
+  const nodes = [
+    ...pool('cp', 3).map((name) => node(name, 'ssd', { taints: [taint('node-role.kubernetes.io/control-plane')] })),
+    ...pool('gpu', 4).map((name) => node(name, 'ssd', { taints: [taint(GPU, 'present')] }, { [GPU]: 1 })),
+    ...[...pool('a', 6), 'c-3', 'c-4', 'c-5'].map((name) => node(name, 'ssd')),
+    ...[...pool('b', 6), ...pool('c', 2)].map((name) => node(name, 'hdd')),
+    node('c-6', 'ssd', { unschedulable: true, taints: [taint('node.kubernetes.io/unschedulable')] }),
+  ];
+  const apart = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'search' } } };
+  const search = (i: number, nodeName?: string) =>
+    pod(`search-${i}`, { cpu: 4, memory: '16Gi' }, {
+      nodeName,
+      nodeSelector: { disk: 'ssd' },
+      affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } },
+    });
+  const learner = (name: string, nodeName?: string) =>
+    pod(name, { cpu: 2, memory: '8Gi', [GPU]: 1 }, { nodeName, tolerations: [{ key: GPU, operator: 'Exists' }] });
+  const small = { cpu: '500m', memory: '1Gi' };
+  const pods = [
+    search(2),
+    learner('trainer-0'),
+    pod('build-88', small, { schedulingGates: [{ name: 'example.com/quota' }] }),
+    pod('mailer-0', small, { schedulerName: 'night-scheduler' }),
+    search(0, 'a-5'),
+    search(1, 'a-6'),
+    ...pool('gpu', 4).map((name, i) => learner(`ranker-${i}`, name)),
+    ...BUSY.flatMap(([nodeName, cpu, memory], i) => [
+      pod(`orders-${i}`, { cpu, memory }, { nodeName }),
+      pod(`web-${i}`, { cpu: 4, memory: '8Gi' }, { nodeName }),
+    ]),
+  ];
+  return JSON.stringify({ apiVersion: 'v1', items: [...nodes, ...pods], kind: 'List' });
+}
+
+const GPU = 'nvidia.com/gpu';
+const BUSY = [
+  ['a-1', '8300m', '20Gi'],
+  ['a-2', '10', '46Gi'],
+  ['a-3', '4', '42Gi'],
+  ['a-4', '10', '24Gi'],
+  ['c-3', '8800m', '16Gi'],
+  ['c-4', '10', '30Gi'],
+  ['c-5', '10', '28Gi'],
+] as const;
+
+function pool(name: string, count: number): string[] {
+  return Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
+}
+
+function taint(key: string, value?: string) {
+  return { key, value, effect: 'NoSchedule' };
+}
+
+function node(name: string, disk: string, spec = {}, more = {}) {
+  const status = { allocatable: { cpu: 16, memory: '64Gi', ...more }, nodeInfo: { kubeletVersion: 'v1.33.5' } };
+  return { apiVersion: 'v1', kind: 'Node', metadata: { name, labels: { disk } }, spec, status };
+}
+
+function pod(name: string, limits: object, spec: object) {
+  const app = name.replace(/-\d+$/, '');
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace: 'shop', labels: { app } },
+    spec: { containers: [{ name: app, image: app, resources: { limits } }], ...spec },
+  };
+}
