@@ -31,6 +31,8 @@ const Lesson = part(async () => ({ default: (await import('./lesson/LessonPage')
   isPage: true,
 });
 
+const Pending = part(() => import('./pending/PendingPage'), { isPage: true });
+
 // There is nothing to say before something has changed.
 const Announcer = part(() => import('./shell/Announcer'));
 
@@ -79,6 +81,7 @@ function Page() {
     <>
       <SkipLinks onStage={onStage} />
       {page === 'gallery' && <Home />}
+      {page === 'pending' && <Pending />}
       {page === 'lesson' && <Lesson />}
       {onStage && <Stage layout={layout} />}
       <Dialogs onCommand={run} />

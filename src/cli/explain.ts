@@ -1,15 +1,42 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { keyOf } from '../kube/api';
-import { type Release, versionOf } from '../kube/release';
-import { answerTexts, FULL_DUMP, printBetween, SHORT_DUMP, sayChange, sayDiagnosis, sayLine, sayLineNotes, sayNotes, sayRemedy, sayReplicas, sayTail, wantsFullDump } from '../components/scheduler/pending/answers';
-import { type Diagnosis, diagnose, findPod, listPods, releaseIn, searchFor } from '../components/scheduler/pending/diagnosis';
-import { type Dump, type DumpFile, finished, readDump, releaseOf } from '../components/scheduler/pending/dump';
+import {
+  answerTexts,
+  FULL_DUMP,
+  printBetween,
+  SHORT_DUMP,
+  sayChange,
+  sayDiagnosis,
+  sayLine,
+  sayLineNotes,
+  sayNotes,
+  sayRemedy,
+  sayReplicas,
+  sayTail,
+  wantsFullDump,
+} from '../components/scheduler/pending/answers';
+import {
+  type Diagnosis,
+  diagnose,
+  findPod,
+  listPods,
+  releaseIn,
+  searchFor,
+} from '../components/scheduler/pending/diagnosis';
+import {
+  type Dump,
+  type DumpFile,
+  finished,
+  readDump,
+  releaseOf,
+} from '../components/scheduler/pending/dump';
 import { textOfBytes } from '../components/scheduler/pending/dumpText';
 import { readLine } from '../components/scheduler/pending/failedLine';
 import { meaningOf, REASONS } from '../components/scheduler/pending/knownReasons';
 import type { Change } from '../components/scheduler/pending/menders';
 import { type Replicas, replicasOf } from '../components/scheduler/pending/remedies';
+import { keyOf } from '../kube/api';
+import { type Release, versionOf } from '../kube/release';
 import type { Io } from './io';
 
 const USAGE = `usage: npm run sim -- explain POD --cluster DUMP|- [--cluster MORE] [--release 1.33.5] [--json]
@@ -38,16 +65,21 @@ export function explain(args: readonly string[], io: Io): number {
   const { subject, files, json } = call;
   if (files.length === 0) return explainLine(subject, json, io);
   const dump = finished(readDump(files));
-  for (const { file, line, message, text } of dump.problems) io.err(`${file}:${line}: ${message}: ${text}\n`);
+  for (const { file, line, message, text } of dump.problems)
+    io.err(`${file}:${line}: ${message}: ${text}\n`);
   const pod = subject === '' ? [] : findPod(dump, subject);
   if (Array.isArray(pod)) {
-    io.err(`${subject === '' ? 'name a pod' : `"${subject}" names no single pod`}; ${choices(dump, pod)}\n`);
+    io.err(
+      `${subject === '' ? 'name a pod' : `"${subject}" names no single pod`}; ${choices(dump, pod)}\n`,
+    );
     return 2;
   }
   const release = call.release ?? releaseIn(dump);
   const found = diagnose(dump, pod, release);
   const replicas = finished(replicasOf(searchFor(dump, pod, release), found.review.tied[0]));
-  io.out(`${json ? JSON.stringify(asJson(found, replicas, dump, release)) : asText(found, replicas, release)}\n`);
+  io.out(
+    `${json ? JSON.stringify(asJson(found, replicas, dump, release)) : asText(found, replicas, release)}\n`,
+  );
   return exitCodeOf(found, replicas);
 }
 
@@ -79,7 +111,9 @@ function choices(dump: Dump, near: readonly string[]): string {
   const pods = listPods(dump);
   const waiting = pods.filter(({ isWaiting }) => isWaiting).map(({ key }) => key);
   if (pods.length === 0) return `the dump has no pods: ${SHORT_DUMP}`;
-  return waiting.length === 0 ? `none of ${pods.length} pods waits` : `these wait: ${some(waiting)}`;
+  return waiting.length === 0
+    ? `none of ${pods.length} pods waits`
+    : `these wait: ${some(waiting)}`;
 }
 
 function exitCodeOf({ state, isCertain, wanted }: Diagnosis, { count, next }: Replicas): number {
@@ -103,13 +137,23 @@ function paragraphs(...all: readonly (readonly string[] | false | null)[]): stri
 
 function asText(found: Diagnosis, replicas: Replicas, release: Release): string {
   const { review, message, recorded, remedies, feasible } = found;
-  const fragments = review.wording.flatMap((one) => (typeof one !== 'string' && one.of === 'filter' ? one : []));
+  const fragments = review.wording.flatMap((one) =>
+    typeof one !== 'string' && one.of === 'filter' ? one : [],
+  );
   const told = (changes: readonly Change[]) =>
-    changes.flatMap((one) => [sayChange(one, 'en')[1], ...one.diff, ...one.commands]).map((line) => `      ${line}`);
+    changes
+      .flatMap((one) => [sayChange(one, 'en')[1], ...one.diff, ...one.commands])
+      .map((line) => `      ${line}`);
   const rows = remedies.slice(0, SHOWN).flatMap((row) => {
     const [first] = row;
     if (first === undefined) return [];
-    const or = first.instead.length > 0 ? [`    or ${sayRemedy({ ...first, changes: first.instead }, 'en')}`, ...told(first.instead)] : [];
+    const or =
+      first.instead.length > 0
+        ? [
+            `    or ${sayRemedy({ ...first, changes: first.instead }, 'en')}`,
+            ...told(first.instead),
+          ]
+        : [];
     const head = `  ${some(row.map(({ node }) => node))}: ${sayRemedy(first, 'en')}`;
     return feasible.length > 0 ? [head] : [head, ...told(first.changes), ...or];
   });
@@ -117,10 +161,21 @@ function asText(found: Diagnosis, replicas: Replicas, release: Release): string 
   const next = replicas.count > 0 ? replicas.next : null;
   return paragraphs(
     [sayDiagnosis(found, replicas, 'en').join(' ')],
-    message !== '' && [`In the words of ${versionOf(release)}:`, message, ...fragments.map(({ text, nodes }) => `  ${text}: ${some(nodes)}`)],
+    message !== '' && [
+      `In the words of ${versionOf(release)}:`,
+      message,
+      ...fragments.map(({ text, nodes }) => `  ${text}: ${some(nodes)}`),
+    ],
     feasible.length > 0 && [`Feasible: ${some(feasible)}`],
-    recorded && [words.differs[recorded.differs], ...(recorded.differs === 'no' ? [] : [recorded.message])],
-    rows.length > 0 && ['Smallest change for each node:', ...rows, ...(rest > 0 ? [`  ${rest} more need larger changes`] : [])],
+    recorded && [
+      words.differs[recorded.differs],
+      ...(recorded.differs === 'no' ? [] : [recorded.message]),
+    ],
+    rows.length > 0 && [
+      'Smallest change for each node:',
+      ...rows,
+      ...(rest > 0 ? [`  ${rest} more need larger changes`] : []),
+    ],
     review.nodes.length > 0 && [
       sayReplicas(replicas, 'en'),
       ...(next ? [`${words.next} ${next.message}`] : []),
@@ -135,7 +190,8 @@ function asJson(found: Diagnosis, replicas: Replicas, { problems }: Dump, releas
   const { preemption, tied, wording, requests } = review;
   // A change may edit hundreds of pods and be the same for hundreds of nodes: it is written once.
   const places = new Map<Change, number>();
-  const placeOf = (change: Change) => places.get(change) ?? places.set(change, places.size).size - 1;
+  const placeOf = (change: Change) =>
+    places.get(change) ?? places.set(change, places.size).size - 1;
   const ranked = remedies.flat().map((one) => ({
     ...one,
     summary: sayRemedy(one, 'en'),
@@ -168,13 +224,20 @@ function explainLine(text: string, json: boolean, io: Io): number {
   }
   const fragments = line.fragments.map((one) => {
     const { hurdle, yields = false } = REASONS[one.id];
-    return { ...one, ...meaningOf(one, 'en'), evictionCanHelp: hurdle === 'other' || one.id === 'company' ? null : yields };
+    return {
+      ...one,
+      ...meaningOf(one, 'en'),
+      evictionCanHelp: hurdle === 'other' || one.id === 'company' ? null : yields,
+    };
   });
   const tail = line.tail.map((one) => ({ ...one, ...sayTail(one, 'en') }));
   const summary = sayLine(line, 'en').join(' ');
   const notes = sayLineNotes(line, 'en');
   const told = (list: typeof tail) =>
-    list.flatMap(({ count, reason, title, advice }) => [`  ${count === null ? '' : `${count} `}${reason}`, `      ${title}. ${advice}`]);
+    list.flatMap(({ count, reason, title, advice }) => [
+      `  ${count === null ? '' : `${count} `}${reason}`,
+      `      ${title}. ${advice}`,
+    ]);
   const funnel = line.funnel.map((one) => `  ${printBetween(one)} ${words.hurdles[one.hurdle]}`);
   const said = paragraphs(
     [summary],

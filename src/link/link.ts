@@ -9,6 +9,8 @@ export interface Link {
 }
 export type Route =
   | { readonly kind: 'gallery' }
+  /** The tool that says why a pod is Pending; what it reads is no part of a link. */
+  | { readonly kind: 'pending' }
   | { readonly kind: 'scenario'; readonly id: string }
   /** A scenario document that travels in the link itself. */
   | { readonly kind: 'custom'; readonly document: unknown }
@@ -100,6 +102,8 @@ async function pathOf(route: Route): Promise<string> {
   switch (route.kind) {
     case 'gallery':
       return '/';
+    case 'pending':
+      return '/why-pending';
     case 'scenario':
       return `/s/${encodeURIComponent(route.id)}`;
     case 'custom':
@@ -139,6 +143,7 @@ function parametersOf(query: string): Map<string, string> {
 
 async function routeOf(path: string, problems: LinkProblem[]): Promise<Route> {
   if (path === '' || path === '/') return { kind: 'gallery' };
+  if (/^\/why-pending\/?$/i.test(path)) return { kind: 'pending' };
   const scenario = /^\/s\/([^/]+)\/?$/i.exec(path);
   if (scenario !== null) return { kind: 'scenario', id: decodeText(scenario[1] ?? '') };
   const live = /^\/live\/([\w-]{1,100})$/.exec(path);

@@ -7,10 +7,16 @@ export type StageRoute =
   | { readonly kind: 'custom'; readonly document: unknown }
   | { readonly kind: 'live'; readonly token: string; readonly document: unknown };
 
+export const PENDING = {
+  link: '#/why-pending',
+  title: { en: 'Why is my pod Pending?', ko: '내 파드는 왜 Pending일까요?' },
+} as const;
+
 export type Place =
   /** The link has not been read yet. */
   | { readonly page: 'opening' }
   | { readonly page: 'gallery'; readonly notice: Notice | null }
+  | { readonly page: 'pending'; readonly notice: Notice | null }
   | {
       readonly page: 'stage';
       readonly route: StageRoute;

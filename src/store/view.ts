@@ -22,6 +22,8 @@ export interface View {
   readonly shareOpen: boolean;
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
+  /** A dump or a scheduler's message on its way to the tool that explains it. */
+  readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
   readonly source: string;
   /** The why sentence stands under the chain. */
@@ -78,6 +80,7 @@ export const defaultView: View = {
   paletteOpen: false,
   shareOpen: false,
   incoming: null,
+  handed: null,
   source: '',
   whyOpen: false,
   marksOpen: false,

@@ -1,5 +1,6 @@
 import './home.css';
 import { useEffect, useState } from 'react';
+import { PENDING } from '../../store/place';
 import { changeView } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useLayout } from '../../ui/pageLayout';
@@ -108,9 +109,13 @@ function Beginning({
 function Jumps({ isNote, onNote }: { readonly isNote: boolean; readonly onNote: () => void }) {
   const say = useHomeSay();
   const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
   return (
     <footer className="home-jumps">
       <span>{say('jump.label')}</span>
+      <a className="btn" href={PENDING.link}>
+        {PENDING.title[lang]}
+      </a>
       <button
         type="button"
         className="btn"

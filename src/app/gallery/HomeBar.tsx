@@ -9,8 +9,6 @@ import { useHomeSay } from './texts';
 export function HomeBar() {
   const say = useHomeSay();
   const { store } = useOrrery();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const other = otherLang(lang);
   return (
     <header className="home-bar">
       <h1>
@@ -30,6 +28,18 @@ export function HomeBar() {
         <span>{say('home.search')}</span>
         <kbd>/</kbd>
       </button>
+      <BarEnd />
+    </header>
+  );
+}
+
+/** The other language, and what one needs rarely. */
+export function BarEnd() {
+  const say = useHomeSay();
+  const { store } = useOrrery();
+  const other = otherLang(useOrreryState(({ view }) => view.lang));
+  return (
+    <>
       <button
         type="button"
         className="quiet"
@@ -39,7 +49,7 @@ export function HomeBar() {
         {say('home.otherLang')}
       </button>
       <More />
-    </header>
+    </>
   );
 }
 

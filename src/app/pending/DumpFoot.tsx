@@ -11,7 +11,12 @@ import { useWords } from './texts';
 const reader = later(() => import('../../scenario/read'));
 
 /** One for each wording: within 1.34 the reason for taints has changed. */
-const RELEASES = ['v1.35.0', 'v1.34.9', 'v1.34.1', ...Array.from({ length: 16 }, (_, i) => `v1.${33 - i}.0`)];
+const RELEASES = [
+  'v1.35.0',
+  'v1.34.9',
+  'v1.34.1',
+  ...Array.from({ length: 16 }, (_, i) => `v1.${33 - i}.0`),
+];
 
 /** Where the dump is from, whose rules judge it, and the ways on. */
 export function DumpFoot({ summary }: { readonly summary: Summary }) {
@@ -21,9 +26,16 @@ export function DumpFoot({ summary }: { readonly summary: Summary }) {
   return (
     <>
       <p>
-        <span>{files.map(({ name }) => name || words.pasted).join(', ')}</span>: {words.holds(summary.nodes, summary.podCount)} {words.private}
+        <span>{files.map(({ name }) => name || words.pasted).join(', ')}</span>:{' '}
+        {words.holds(summary.nodes, summary.podCount)} {words.private}
       </p>
-      <select className="btn" aria-label={words.release} title={words.release} value={release} onChange={({ currentTarget }) => pick(picked, currentTarget.value)}>
+      <select
+        className="btn"
+        aria-label={words.release}
+        title={words.release}
+        value={release}
+        onChange={({ currentTarget }) => pick(picked, currentTarget.value)}
+      >
         {[...new Set([summary.release, ...RELEASES])].map((one) => (
           <option key={one}>{one}</option>
         ))}
@@ -33,7 +45,12 @@ export function DumpFoot({ summary }: { readonly summary: Summary }) {
         {words.another}
       </button>
       {picked !== '' && summary.nodes > 0 && (
-        <button type="button" className="btn primary" aria-haspopup="dialog" onClick={() => setAsking(true)}>
+        <button
+          type="button"
+          className="btn primary"
+          aria-haspopup="dialog"
+          onClick={() => setAsking(true)}
+        >
           {words.explore}
         </button>
       )}
@@ -47,12 +64,19 @@ export function DumpFoot({ summary }: { readonly summary: Summary }) {
 }
 
 /** Nothing of a dump goes into the address before its owner has read what would. */
-function ToExplore({ runnable, onClose }: { readonly runnable: Runnable; readonly onClose: () => void }) {
+function ToExplore({
+  runnable,
+  onClose,
+}: {
+  readonly runnable: Runnable;
+  readonly onClose: () => void;
+}) {
   const { words } = useWords();
   const [fault, setFault] = useState('');
   async function open(document: object): Promise<void> {
     const read = (await reader()).readDocument(document);
-    if ('scenario' in read) window.location.hash = await formatLink({ route: { kind: 'custom', document }, view: {} });
+    if ('scenario' in read)
+      window.location.hash = await formatLink({ route: { kind: 'custom', document }, view: {} });
     else setFault(read.findings.map(({ message }) => message).join('; '));
   }
   return (
@@ -78,7 +102,12 @@ function ToExplore({ runnable, onClose }: { readonly runnable: Runnable; readonl
           {words.close}
         </button>
         {'document' in runnable && (
-          <button type="button" className="btn primary" data-first-focus="" onClick={() => open(runnable.document).catch((error) => setFault(String(error)))}>
+          <button
+            type="button"
+            className="btn primary"
+            data-first-focus=""
+            onClick={() => open(runnable.document).catch((error) => setFault(String(error)))}
+          >
             {words.open}
           </button>
         )}

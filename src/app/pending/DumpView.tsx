@@ -1,7 +1,19 @@
 import { useMemo, useState } from 'react';
-import { counts, FailedMessage, type Link, useLink } from '../../components/scheduler/page/FailedMessage';
+import {
+  counts,
+  FailedMessage,
+  type Link,
+  useLink,
+} from '../../components/scheduler/page/FailedMessage';
 import { Matrix } from '../../components/scheduler/page/Matrix';
-import { FULL_DUMP, sayChange, sayNotes, sayRemedy, sayReplicas, wantsFullDump } from '../../components/scheduler/pending/answers';
+import {
+  FULL_DUMP,
+  sayChange,
+  sayNotes,
+  sayRemedy,
+  sayReplicas,
+  wantsFullDump,
+} from '../../components/scheduler/pending/answers';
 import type { Diagnosis } from '../../components/scheduler/pending/diagnosis';
 import { recognise } from '../../components/scheduler/pending/failedLine';
 import { meaningOf } from '../../components/scheduler/pending/knownReasons';
@@ -21,7 +33,11 @@ export function DumpView({ summary }: { readonly summary: Summary }) {
   const { diagnosis, picked } = useDesk();
   const [view, setView] = useState<View>('message');
   return (
-    <div className="wp-columns" data-pod={diagnosis?.key} aria-busy={picked !== (diagnosis?.key ?? '')}>
+    <div
+      className="wp-columns"
+      data-pod={diagnosis?.key}
+      aria-busy={picked !== (diagnosis?.key ?? '')}
+    >
       <Pods summary={summary} />
       {diagnosis && <Answer key={diagnosis.key} found={diagnosis} view={view} onView={setView} />}
     </div>
@@ -35,7 +51,9 @@ function Pods({ summary: { pods } }: { readonly summary: Summary }) {
   const waiting = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
   const isMixed = useMemo(() => new Set(pods.map(({ key }) => key.split('/')[0])).size > 1, [pods]);
   const sought = query.trim().toLowerCase();
-  const found = pods.filter(({ key, isWaiting }) => (sought === '' ? isWaiting || key === picked || waiting.length === 0 : key.includes(sought)));
+  const found = pods.filter(({ key, isWaiting }) =>
+    sought === '' ? isWaiting || key === picked || waiting.length === 0 : key.includes(sought),
+  );
   const list = useFirst(found, 40);
   return (
     <section className="wp-pods">
@@ -58,7 +76,11 @@ function Pods({ summary: { pods } }: { readonly summary: Summary }) {
               <button type="button" aria-pressed={key === picked} onClick={() => pick(key)}>
                 {isMixed && <small className="mono">{key.split('/')[0]}</small>}
                 <b className="mono">{name}</b>
-                <span>{reason && state === 'unschedulable' ? meaningOf(reason, lang).title : state && words.states[state]}</span>
+                <span>
+                  {reason && state === 'unschedulable'
+                    ? meaningOf(reason, lang).title
+                    : state && words.states[state]}
+                </span>
               </button>
             </li>
           );
@@ -70,7 +92,15 @@ function Pods({ summary: { pods } }: { readonly summary: Summary }) {
   );
 }
 
-function Answer({ found, view, onView }: { readonly found: Diagnosis; readonly view: View; readonly onView: (view: View) => void }) {
+function Answer({
+  found,
+  view,
+  onView,
+}: {
+  readonly found: Diagnosis;
+  readonly view: View;
+  readonly onView: (view: View) => void;
+}) {
   const { lang, words } = useWords();
   const { review, remedies, message, state } = found;
   const link = useLink(review.wording);
@@ -84,7 +114,12 @@ function Answer({ found, view, onView }: { readonly found: Diagnosis; readonly v
           <h2>{isTried ? words.wrote : words.would}</h2>
           {message !== '' &&
             VIEWS.map((one) => (
-              <button key={one} type="button" aria-pressed={one === view} onClick={() => onView(one)}>
+              <button
+                key={one}
+                type="button"
+                aria-pressed={one === view}
+                onClick={() => onView(one)}
+              >
                 {words.views[one]}
               </button>
             ))}
@@ -118,9 +153,19 @@ function Counted({ wording, ...linked }: Linked & { readonly wording: Wording })
       <p className="mono" lang="en">
         {String(wording[0])}
       </p>
-      {wording.slice(0, end).map(
-        (piece, i) => typeof piece !== 'string' && <Named key={piece.reason} fragment={piece} mark={String(wording[i + 1])} {...linked} />,
-      )}
+      {wording
+        .slice(0, end)
+        .map(
+          (piece, i) =>
+            typeof piece !== 'string' && (
+              <Named
+                key={piece.reason}
+                fragment={piece}
+                mark={String(wording[i + 1])}
+                {...linked}
+              />
+            ),
+        )}
       <FailedMessage wording={wording.slice(end)} link={linked.link} />
     </div>
   );
@@ -128,16 +173,30 @@ function Counted({ wording, ...linked }: Linked & { readonly wording: Wording })
 
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
-function Named({ fragment, mark, link, node }: Linked & { readonly fragment: Fragment; readonly mark: string }) {
+function Named({
+  fragment,
+  mark,
+  link,
+  node,
+}: Linked & { readonly fragment: Fragment; readonly mark: string }) {
   const { lang } = useWords();
   const { text, reason, nodes } = fragment;
-  const list = useFirst(useMemo(() => nodes.toSorted(byName), [nodes]), MARKS_MOST);
+  const list = useFirst(
+    useMemo(() => nodes.toSorted(byName), [nodes]),
+    MARKS_MOST,
+  );
   const isOpen = link.pressed === fragment;
   const { title, advice } = meaningOf(recognise(reason), lang);
   const shown = list.rest.includes(node) ? list.shown.with(-1, node) : list.shown;
   return (
     <div className="wp-fragment">
-      <button type="button" className="mono" lang="en" aria-expanded={isOpen} onClick={() => link.press(isOpen ? null : fragment)}>
+      <button
+        type="button"
+        className="mono"
+        lang="en"
+        aria-expanded={isOpen}
+        onClick={() => link.press(isOpen ? null : fragment)}
+      >
         <b>{text.slice(0, -reason.length)}</b>
         {reason}
         {mark}
@@ -155,7 +214,9 @@ function Named({ fragment, mark, link, node }: Linked & { readonly fragment: Fra
             className="mono"
             title={name}
             data-node={name}
-            data-lit={link.lit === fragment || (link.lit?.of === 'preemption' && counts(link.lit, name))}
+            data-lit={
+              link.lit === fragment || (link.lit?.of === 'preemption' && counts(link.lit, name))
+            }
             aria-pressed={name === node}
             onClick={() => link.pick(name)}
           >
@@ -187,14 +248,16 @@ function Remarks({ found }: { readonly found: Diagnosis }) {
           {replicas?.next && (
             <>
               {answers.next} <code lang="en">{replicas.next.message}</code>{' '}
-              {replicas.next.remedy && answers.one(replicas.next.remedy.node, sayRemedy(replicas.next.remedy, lang))}
+              {replicas.next.remedy &&
+                answers.one(replicas.next.remedy.node, sayRemedy(replicas.next.remedy, lang))}
             </>
           )}
         </p>
       )}
       {recorded && (
         <p data-differs={recorded.differs}>
-          {hasNodes && answers.differs[recorded.differs]} {recorded.differs !== 'no' && <code lang="en">{recorded.message}</code>}{' '}
+          {hasNodes && answers.differs[recorded.differs]}{' '}
+          {recorded.differs !== 'no' && <code lang="en">{recorded.message}</code>}{' '}
           {!hasNodes && (
             <button type="button" className="link" onClick={() => paste(recorded.message)}>
               {words.explainThis}
@@ -208,7 +271,15 @@ function Remarks({ found }: { readonly found: Diagnosis }) {
   );
 }
 
-function Remedies({ rows, node, onPick }: { readonly rows: Diagnosis['remedies']; readonly node: string; readonly onPick: (node: string) => void }) {
+function Remedies({
+  rows,
+  node,
+  onPick,
+}: {
+  readonly rows: Diagnosis['remedies'];
+  readonly node: string;
+  readonly onPick: (node: string) => void;
+}) {
   const { lang, words } = useWords();
   const list = useFirst(rows, 8);
   const own = rows.flat().find((one) => one.node === node);
@@ -216,14 +287,24 @@ function Remedies({ rows, node, onPick }: { readonly rows: Diagnosis['remedies']
     <section className="wp-remedies">
       <h2 className="wp-head">{words.smallest}</h2>
       <div aria-live="polite">
-        {own ? <Card remedy={own} /> : rows.length === 0 ? <p>{words.allTake}</p> : node !== '' && <p className="wp-card">{words.noChange(node)}</p>}
+        {own ? (
+          <Card remedy={own} />
+        ) : rows.length === 0 ? (
+          <p>{words.allTake}</p>
+        ) : (
+          node !== '' && <p className="wp-card">{words.noChange(node)}</p>
+        )}
       </div>
       <ul>
         {list.shown.map(
           ([first, ...others]) =>
             first && (
               <li key={first.node}>
-                <button type="button" aria-pressed={[first, ...others].some((one) => one === own)} onClick={() => onPick(first.node)}>
+                <button
+                  type="button"
+                  aria-pressed={[first, ...others].some((one) => one === own)}
+                  onClick={() => onPick(first.node)}
+                >
                   <span className="mono">
                     {shortName(first.node)}
                     {others.length > 0 && ` +${others.length}`}
@@ -249,7 +330,8 @@ function Remedies({ rows, node, onPick }: { readonly rows: Diagnosis['remedies']
 function Card({ remedy }: { readonly remedy: Remedy }) {
   const { lang, words } = useWords();
   const { node, changes, instead, stuck } = remedy;
-  const told = (list: readonly Change[]) => [...list.entries()].map(([place, one]) => <Step key={place} change={one} />);
+  const told = (list: readonly Change[]) =>
+    [...list.entries()].map(([place, one]) => <Step key={place} change={one} />);
   return (
     <div className="wp-card" data-remedy={node}>
       <p className="mono">{node}</p>
@@ -268,7 +350,9 @@ function Card({ remedy }: { readonly remedy: Remedy }) {
 function Step({ change }: { readonly change: Change }) {
   const { lang } = useWords();
   const [title, about] = sayChange(change, lang);
-  const [used = 0, all = 0, request = 0] = ['used', 'allocatable', 'request'].map((name) => Number(change.values[name] ?? 0));
+  const [used = 0, all = 0, request = 0] = ['used', 'allocatable', 'request'].map((name) =>
+    Number(change.values[name] ?? 0),
+  );
   const free = Math.max(0, all - used);
   return (
     <div className="wp-step">
@@ -277,7 +361,14 @@ function Step({ change }: { readonly change: Change }) {
       {request > 0 && (
         <div className="wp-room" aria-hidden="true">
           {Object.entries({ used, free, over: request - free }).map(
-            ([part, size]) => size > 0 && <i key={part} data-share={part} style={{ width: `${(100 * size) / (used + request)}%` }} />,
+            ([part, size]) =>
+              size > 0 && (
+                <i
+                  key={part}
+                  data-share={part}
+                  style={{ width: `${(100 * size) / (used + request)}%` }}
+                />
+              ),
           )}
         </div>
       )}

@@ -1,7 +1,12 @@
-import { printBetween, SHORT_DUMP, sayLineNotes, sayTail } from '../../components/scheduler/pending/answers';
+import { useState } from 'react';
+import {
+  printBetween,
+  SHORT_DUMP,
+  sayLineNotes,
+  sayTail,
+} from '../../components/scheduler/pending/answers';
 import type { FailedLine, LineFragment } from '../../components/scheduler/pending/failedLine';
 import { type Hurdle, meaningOf, REASONS } from '../../components/scheduler/pending/knownReasons';
-import { useState } from 'react';
 import { Copyable, MARKS_MOST, Notes } from './deskParts';
 import { useWords } from './texts';
 
@@ -24,7 +29,12 @@ export function LineView({ line }: { readonly line: FailedLine }) {
             {one.id === 'cut' ? '…' : place < list.length - 1 ? ',' : '.'}
           </p>
           {boxes > 0 && (
-            <button type="button" className="wp-marks" aria-pressed={hurdle === lit} onClick={() => toggle(hurdle)}>
+            <button
+              type="button"
+              className="wp-marks"
+              aria-pressed={hurdle === lit}
+              onClick={() => toggle(hurdle)}
+            >
               <span className="unseen">{title}</span>
               {[...Array(Math.min(boxes, MARKS_MOST)).keys()].map((box) => (
                 <i key={box} />
@@ -46,8 +56,14 @@ export function LineView({ line }: { readonly line: FailedLine }) {
           <>
             <h2 className="wp-head">{words.howFar}</h2>
             {[{ hurdle: null, least: nodes, most: nodes }, ...funnel].map((step) => (
-              <button key={step.hurdle} type="button" aria-pressed={lit !== null && lit === step.hurdle} onClick={() => toggle(step.hurdle)}>
-                <b>{printBetween(step)}</b> {step.hurdle === null ? answers.nodes : answers.hurdles[step.hurdle]}
+              <button
+                key={step.hurdle}
+                type="button"
+                aria-pressed={lit !== null && lit === step.hurdle}
+                onClick={() => toggle(step.hurdle)}
+              >
+                <b>{printBetween(step)}</b>{' '}
+                {step.hurdle === null ? answers.nodes : answers.hurdles[step.hurdle]}
                 <i style={{ width: `${(100 * step.least) / (nodes || 1)}%` }} />
               </button>
             ))}
@@ -59,7 +75,9 @@ export function LineView({ line }: { readonly line: FailedLine }) {
           <h2 className="wp-head">{words.yours}</h2>
           <p className="wp-head">{words.means}</p>
         </div>
-        {nodes !== null && fragments.length > 0 && <p className="mono" lang="en">{`0/${nodes} nodes are available:`}</p>}
+        {nodes !== null && fragments.length > 0 && (
+          <p className="mono" lang="en">{`0/${nodes} nodes are available:`}</p>
+        )}
         <ul>{fragments.map(row)}</ul>
         <ul>{tail.map(row)}</ul>
         <div className="wp-pair">

@@ -99,7 +99,10 @@ function useHeadline(): readonly string[] {
   if (diagnosis !== null) return sayDiagnosis(diagnosis, replicas, lang);
   if (picked !== '') return [words.asking];
   const placed = summary.pods.filter(({ state }) => state === 'placed').length;
-  return [placed > 0 && placed === summary.podCount ? words.allPlaced(placed) : words.noneWaits, words.pickAny];
+  return [
+    placed > 0 && placed === summary.podCount ? words.allPlaced(placed) : words.noneWaits,
+    words.pickAny,
+  ];
 }
 
 /** Longer texts never enter a field: laying out megabytes would stop the page. */
@@ -124,7 +127,8 @@ function useArrivals(): void {
       const isEditing =
         (target instanceof HTMLInputElement && target.type === 'search') ||
         (target instanceof HTMLTextAreaElement && target.value !== '');
-      if (files.length === 0 && (text.trim() === '' || (isEditing && text.length < FIELD_MOST))) return;
+      if (files.length === 0 && (text.trim() === '' || (isEditing && text.length < FIELD_MOST)))
+        return;
       event.preventDefault();
       if (files.length > 0) read(files);
       else paste(text);
@@ -183,13 +187,22 @@ function Invitation() {
           </li>
           <li>
             {way(words.message)}
-            <button type="button" className="btn mono" title={words.tryLine} onClick={() => paste(EXAMPLE_LINE)}>
+            <button
+              type="button"
+              className="btn mono"
+              title={words.tryLine}
+              onClick={() => paste(EXAMPLE_LINE)}
+            >
               0/25 nodes are available: …
             </button>
           </li>
           <li>
             {way(words.example)}
-            <button type="button" className="btn" onClick={() => paste(exampleDump(), 'example.json')}>
+            <button
+              type="button"
+              className="btn"
+              onClick={() => paste(exampleDump(), 'example.json')}
+            >
               {words.openExample}
             </button>
           </li>
@@ -209,7 +222,9 @@ function AnotherLine() {
       placeholder={words.anotherLine}
       spellCheck={false}
       autoComplete="off"
-      onKeyDown={({ key, currentTarget: { value } }) => key === 'Enter' && value !== '' && paste(value)}
+      onKeyDown={({ key, currentTarget: { value } }) =>
+        key === 'Enter' && value !== '' && paste(value)
+      }
     />
   );
 }

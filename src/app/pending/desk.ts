@@ -34,7 +34,10 @@ let thread: Worker | null = start();
 let tickets = 0;
 
 function start(): Worker {
-  const worker = new Worker(new URL('./dumpThread.ts', import.meta.url), { type: 'module', name: 'orrery-dump' });
+  const worker = new Worker(new URL('./dumpThread.ts', import.meta.url), {
+    type: 'module',
+    name: 'orrery-dump',
+  });
   worker.addEventListener('error', () => {
     thread = null;
   });
@@ -45,7 +48,8 @@ function send(ask: DumpAsk, hear: (news: Partial<Findings>) => void): void {
   const ticket = ++tickets;
   thread ??= start();
   thread.onmessage = ({ data }) => data.ticket === ticket && hear(data.news);
-  thread.onerror = ({ message }) => hear({ progress: null, failure: message || 'the reader could not be fetched' });
+  thread.onerror = ({ message }) =>
+    hear({ progress: null, failure: message || 'the reader could not be fetched' });
   thread.postMessage({ ticket, ask });
 }
 

@@ -11,10 +11,20 @@ export const MARKS_MOST = 24;
 /** A long list begins short, and doubles for whoever asks. */
 export function useFirst<T>(all: readonly T[], first: number) {
   const [count, setCount] = useState(first);
-  return { shown: all.slice(0, count), rest: all.slice(count), grow: () => setCount(Math.max(2 * count, count + 100)) };
+  return {
+    shown: all.slice(0, count),
+    rest: all.slice(count),
+    grow: () => setCount(Math.max(2 * count, count + 100)),
+  };
 }
 
-export function MoreButton({ rest, grow }: { readonly rest: readonly unknown[]; readonly grow: () => void }) {
+export function MoreButton({
+  rest,
+  grow,
+}: {
+  readonly rest: readonly unknown[];
+  readonly grow: () => void;
+}) {
   const { words } = useWords();
   return (
     rest.length > 0 && (
@@ -38,14 +48,25 @@ export function Copyable({ lines }: { readonly lines: readonly string[] }) {
           </span>
         ))}
       </pre>
-      <button type="button" className="btn" aria-live="polite" onClick={() => copy(lines.join('\n'))}>
+      <button
+        type="button"
+        className="btn"
+        aria-live="polite"
+        onClick={() => copy(lines.join('\n'))}
+      >
         {words.copy[state]}
       </button>
     </div>
   );
 }
 
-export function FileButton({ onFiles, children }: { readonly onFiles: (files: File[]) => void; readonly children: ReactNode }) {
+export function FileButton({
+  onFiles,
+  children,
+}: {
+  readonly onFiles: (files: File[]) => void;
+  readonly children: ReactNode;
+}) {
   return (
     <label className="btn wp-file">
       {children}
@@ -74,7 +95,8 @@ export function Problems({ problems }: { readonly problems: readonly DumpProblem
       <ul tabIndex={0}>
         {[...list.shown.entries()].map(([place, { file, line, message, text }]) => (
           <li key={place} data-line={line}>
-            <b>{`${file} ${words.line(line)}`}</b> <span lang="en">{message}</span> <code>{text}</code>
+            <b>{`${file} ${words.line(line)}`}</b> <span lang="en">{message}</span>{' '}
+            <code>{text}</code>
           </li>
         ))}
       </ul>

@@ -1,5 +1,20 @@
-import { type Diagnosis, diagnose, findPod, type Listed, listPods, releaseIn, searchFor } from '../../components/scheduler/pending/diagnosis';
-import { allOf, type Dump, type DumpProblem, readDump, releaseOf, type Work } from '../../components/scheduler/pending/dump';
+import {
+  type Diagnosis,
+  diagnose,
+  findPod,
+  type Listed,
+  listPods,
+  releaseIn,
+  searchFor,
+} from '../../components/scheduler/pending/diagnosis';
+import {
+  allOf,
+  type Dump,
+  type DumpProblem,
+  readDump,
+  releaseOf,
+  type Work,
+} from '../../components/scheduler/pending/dump';
 import { type Runnable, scenarioOf } from '../../components/scheduler/pending/dumpScenario';
 import { plainText, textOfBytes } from '../../components/scheduler/pending/dumpText';
 import { type FailedLine, readLine } from '../../components/scheduler/pending/failedLine';
@@ -43,10 +58,16 @@ let newest = 0;
 self.onmessage = ({ data: { ticket, ask } }: MessageEvent<{ ticket: number; ask: DumpAsk }>) => {
   newest = ticket;
   const tell = (news: Partial<Findings>) => self.postMessage({ ticket, news });
-  answer(ask, tell, () => newest === ticket).catch((error: unknown) => tell({ progress: null, failure: String(error) }));
+  answer(ask, tell, () => newest === ticket).catch((error: unknown) =>
+    tell({ progress: null, failure: String(error) }),
+  );
 };
 
-async function answer(ask: DumpAsk, tell: (news: Partial<Findings>) => void, isWanted: () => boolean): Promise<void> {
+async function answer(
+  ask: DumpAsk,
+  tell: (news: Partial<Findings>) => void,
+  isWanted: () => boolean,
+): Promise<void> {
   if (ask.type === 'pod') {
     await breath();
     const own = dump;
@@ -56,27 +77,48 @@ async function answer(ask: DumpAsk, tell: (news: Partial<Findings>) => void, isW
     const diagnosis = diagnose(own, pod, release);
     tell({ diagnosis, replicas: null, runnable: null });
     tell({ runnable: scenarioOf(own, pod, release) });
-    tell({ replicas: await inSlices(replicasOf(searchFor(own, pod, release), diagnosis.review.tied[0]), isWanted) });
+    tell({
+      replicas: await inSlices(
+        replicasOf(searchFor(own, pod, release), diagnosis.review.tied[0]),
+        isWanted,
+      ),
+    });
     return;
   }
   dump = null;
   if (ask.type === 'forget') return;
   const files = await Promise.all(
-    ask.files.map(async (file) => ({ name: file.name, text: textOfBytes(new Uint8Array(await file.arrayBuffer())) })),
+    ask.files.map(async (file) => ({
+      name: file.name,
+      text: textOfBytes(new Uint8Array(await file.arrayBuffer())),
+    })),
   );
   const read = await inSlices(readDump(files), isWanted, (progress) => tell({ progress }));
   if (read === null) return;
   dump = read;
   const pods = listPods(read);
   const nodes = allOf(read.objects, 'Node').length;
-  const line = pods.length + nodes === 0 ? readLine(plainText(files.map(({ text }) => text).join('\n'))) : null;
+  const line =
+    pods.length + nodes === 0
+      ? readLine(plainText(files.map(({ text }) => text).join('\n')))
+      : null;
   const podCount = pods.length - read.templates.length;
-  const summary = { nodes, pods, podCount, release: versionOf(releaseIn(read)), problems: read.problems };
+  const summary = {
+    nodes,
+    pods,
+    podCount,
+    release: versionOf(releaseIn(read)),
+    problems: read.problems,
+  };
   tell({ progress: null, ...(line === null ? { summary } : { line }) });
 }
 
 /** null = something else was asked meanwhile. The thread is never ended: without a network no other would come. */
-async function inSlices<T>(work: Work<T>, isWanted: () => boolean, onPause?: (done: number) => void): Promise<T | null> {
+async function inSlices<T>(
+  work: Work<T>,
+  isWanted: () => boolean,
+  onPause?: (done: number) => void,
+): Promise<T | null> {
   for (let end = 0; isWanted(); ) {
     const step = work.next();
     if (step.done) return step.value;

@@ -3,7 +3,8 @@ import type { PodState } from '../../components/scheduler/pending/diagnosis';
 import { useOrreryState } from '../../ui/orrery';
 
 const number = (count: number) => count.toLocaleString('en');
-const counted = (count: number, noun: string) => `${number(count)} ${noun}${count === 1 ? '' : 's'}`;
+const counted = (count: number, noun: string) =>
+  `${number(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 // biome-ignore format: a table, one line for each text
 const en = {

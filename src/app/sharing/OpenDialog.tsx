@@ -4,7 +4,8 @@ import { formatLink, parseLink } from '../../link/link';
 import { holdsLink, repairLink } from '../../link/repair';
 import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
-import { changeView } from '../../store/store';
+import { PENDING } from '../../store/place';
+import { changeView, type Store } from '../../store/store';
 import type { Incoming, Lang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { Modal } from '../shell/Modal';
@@ -13,6 +14,11 @@ import { Modal } from '../shell/Modal';
 export default function OpenDialog({ incoming }: { readonly incoming: Incoming }) {
   const { store } = useOrrery();
   const words = texts[useOrreryState(({ view }) => view.lang)];
+  const isOthers = isForPending(incoming.text);
+  useEffect(() => {
+    if (isOthers) handOver(store, incoming);
+  }, [isOthers, store, incoming]);
+  if (isOthers) return null;
   return (
     <Modal
       className="opening"
@@ -35,6 +41,19 @@ export default function OpenDialog({ incoming }: { readonly incoming: Incoming }
   );
 }
 
+/** A cluster's nodes or a scheduler's message, without a scenario around them, have a page of their own. */
+function isForPending(text: string): boolean {
+  return (
+    !/orrery\/v|kind"?: *"?Scenario/.test(text) &&
+    /\bkind"?: *"?Node(List)?\b|\d nodes are available/.test(text)
+  );
+}
+
+function handOver(store: Store, handed: Incoming): void {
+  changeView(store, { incoming: null, handed });
+  window.location.hash = PENDING.link;
+}
+
 type Problems = Extract<Read, { problems: unknown }>['problems'];
 
 function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void }) {
@@ -45,6 +64,7 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
   const field = useRef<HTMLTextAreaElement>(null);
 
   async function open(given: Incoming): Promise<void> {
+    if (isForPending(given.text)) return handOver(store, given);
     setIncoming(given);
     const read = await readText(given.text);
     if ('problems' in read) {

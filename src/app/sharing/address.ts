@@ -272,6 +272,7 @@ function runName(input: unknown, { list, current }: Forest): string | null {
 export async function linkOf(state: State): Promise<Link> {
   const { place, run, instant, selection, view } = state;
   const { bookmarks } = state.marks;
+  if (place.page === 'pending') return { route: { kind: 'pending' }, view: {} };
   if (run === null || place.page === 'gallery' || place.page === 'opening')
     return { route: { kind: 'gallery' }, view: {} };
   const { scenario, seed } = run.input;

@@ -40,6 +40,8 @@ export async function resolve(
   switch (route.kind) {
     case 'gallery':
       return gallery(notice, view);
+    case 'pending':
+      return { place: { page: 'pending', notice }, view: asked(view), opening: null };
     case 'unknown':
       return gallery(notice ?? missing(route.path, await library.list()), view);
     case 'live':

@@ -5,6 +5,7 @@ import { RATES } from '../../player/pace';
 import type { Bilingual } from '../../scenario/types';
 import { obstacleToActing } from '../../store/acting';
 import { currentBranch } from '../../store/branches';
+import { PENDING } from '../../store/place';
 import { sceneOf } from '../../store/selectors';
 import { namedPanels } from '../../store/shownPanels';
 import { hasScenes } from '../../store/steps';
@@ -26,7 +27,10 @@ import { typedEntries } from './typed';
 export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): readonly Entry[] {
   const { place, run, instant } = state;
   const current = place.page === 'stage' && place.route.kind === 'scenario' ? place.route.id : null;
-  const scenarios = scenarioEntries(catalogue, current);
+  const scenarios = [
+    ...scenarioEntries(catalogue, current),
+    ...(place.page === 'pending' ? [] : [pendingEntry]),
+  ];
   if (place.page !== 'stage' || run === null)
     return [
       ...scenarios,
@@ -47,10 +51,26 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
   ];
 }
 
+const pendingEntry: Entry = {
+  id: 'pending',
+  group: 'commands',
+  title: PENDING.title,
+  words:
+    'FailedScheduling Unschedulable Insufficient cpu memory nodes are available dump explain 덤프 펜딩 대기',
+  run: ({ follow }) => follow(PENDING.link),
+};
+
 /** What is typed out comes first, then what is found. */
 export function matching(entries: readonly Entry[], query: string, state: State): readonly Entry[] {
   // The glossary is looked up, not leafed through.
   if (query.trim() === '') return entries.filter(({ group }) => group !== 'words');
+  if (/\d nodes are available|node\(s\) /.test(query)) {
+    const run: Entry['run'] = (hands) => {
+      changeView(hands.store, { handed: { name: '', text: query } });
+      pendingEntry.run(hands);
+    };
+    return [{ ...pendingEntry, run }];
+  }
   return [...typedEntries(query, state, mayAct(state)), ...search(entries, query)];
 }
 

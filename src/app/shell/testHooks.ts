@@ -135,7 +135,7 @@ function firstPage(store: Store): Promise<void> {
     function look(): void {
       const { place, playback } = store.getState();
       if (place.page === 'opening') return;
-      if (place.page !== 'gallery' && playback.state === 'loading') return;
+      if ('route' in place && playback.state === 'loading') return;
       unsubscribe();
       resolve();
     }

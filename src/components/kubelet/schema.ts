@@ -129,15 +129,17 @@ export function kubeletsOf(
   const images = Object.fromEntries(
     Object.entries(known).map(([name, spec]) => [tableName(name), spec]),
   );
-  return raw.map(({ name, cpu, memory, pods, labels, zone, taints, images: pulled, later }) => ({
-    name,
-    images,
-    pulled,
-    joinsLater: later,
-    capacity: { cpu, 'ephemeral-storage': DISK, memory, pods },
-    labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
-    taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
-  }));
+  return raw.map(
+    ({ name, cpu, memory, pods, resources, labels, zone, taints, images: pulled, later }) => ({
+      name,
+      images,
+      pulled,
+      joinsLater: later,
+      capacity: { cpu, 'ephemeral-storage': DISK, ...resources, memory, pods },
+      labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
+      taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
+    }),
+  );
 }
 
 /** One way between two nodes of a zone, and between those of two zones. */

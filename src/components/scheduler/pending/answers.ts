@@ -25,19 +25,39 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
   const words = answerTexts[lang];
   const { state, review, node, detail, feasible, wanted } = found;
   const victims = review.preemption?.victims.length ?? 0;
-  const v = { pod: review.pod.metadata.name, nodes: review.nodes.length, fit: feasible.length, node, detail, victims };
+  const v = {
+    pod: review.pod.metadata.name,
+    nodes: review.nodes.length,
+    fit: feasible.length,
+    node,
+    detail,
+    victims,
+  };
   if (state === 'fits') {
-    if (wanted !== null && replicas?.next && replicas.count < wanted) return [words.fits(v), words.only(replicas.count, wanted)];
+    if (wanted !== null && replicas?.next && replicas.count < wanted)
+      return [words.fits(v), words.only(replicas.count, wanted)];
     if (!found.isCertain) return [words.fits(v), words.unchecked];
-    return [words.fits(v), found.recorded ? words.byNow : node === '' ? words.tied(review.tied.length) : words.goes(v)];
+    return [
+      words.fits(v),
+      found.recorded ? words.byNow : node === '' ? words.tied(review.tied.length) : words.goes(v),
+    ];
   }
   if (state !== 'unschedulable') return words.states[state](v);
   const best = found.remedies[0]?.[0];
-  if (review.refused !== null) return [words.none(v), `${meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`];
+  if (review.refused !== null)
+    return [
+      words.none(v),
+      `${meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`,
+    ];
   if (best === undefined || best.stuck !== null) return [words.none(v), words.hopeless];
   const [first, second] = best.changes;
   if (second !== undefined) return [words.none(v), words.several(best.node, best.changes.length)];
-  return [words.none(v), first?.type === 'less' ? words.missing(best.node, printed(first)) : words.one(best.node, sayRemedy(best, lang))];
+  return [
+    words.none(v),
+    first?.type === 'less'
+      ? words.missing(best.node, printed(first))
+      : words.one(best.node, sayRemedy(best, lang)),
+  ];
 }
 
 function printed({ values }: Change): Values {
@@ -46,7 +66,13 @@ function printed({ values }: Change): Values {
   const amounts = [allocatable, used, Number(allocatable) - Number(used), request].map(Number);
   // A sum is followed most easily in one unit.
   const isBytes = /memory|storage|^hugepages-/.test(resource);
-  const [unit, size] = resource === 'cpu' ? ['m', 1] : (isBytes && UNITS.find(([, one]) => amounts.every((amount) => amount % one === 0))) || ['', 1];
+  const [unit, size] =
+    resource === 'cpu'
+      ? ['m', 1]
+      : (isBytes && UNITS.find(([, one]) => amounts.every((amount) => amount % one === 0))) || [
+          '',
+          1,
+        ];
   const [all, taken, free, wants] = amounts.map((amount) => `${amount / size}${unit}`);
   return {
     resource: resource === 'cpu' ? 'CPU' : resource,
@@ -55,7 +81,11 @@ function printed({ values }: Change): Values {
   };
 }
 
-const UNITS = [['Gi', 2 ** 30], ['Mi', 2 ** 20], ['Ki', 2 ** 10]] as const;
+const UNITS = [
+  ['Gi', 2 ** 30],
+  ['Mi', 2 ** 20],
+  ['Ki', 2 ** 10],
+] as const;
 
 /** What to do, and what to know about it. */
 export function sayChange(change: Change, lang: Lang): Headline {
@@ -63,11 +93,15 @@ export function sayChange(change: Change, lang: Lang): Headline {
 }
 
 export function sayRemedy({ changes, stuck }: Remedy, lang: Lang): string {
-  return stuck === null ? changes.map((one) => sayChange(one, lang)[0]).join(', ') : answerTexts[lang].stuck(stuck.plugin);
+  return stuck === null
+    ? changes.map((one) => sayChange(one, lang)[0]).join(', ')
+    : answerTexts[lang].stuck(stuck.plugin);
 }
 
 export function sayReplicas({ count, next }: Replicas, lang: Lang): string {
-  return next === null ? answerTexts[lang].replicasAtLeast(count) : answerTexts[lang].replicas(count);
+  return next === null
+    ? answerTexts[lang].replicasAtLeast(count)
+    : answerTexts[lang].replicas(count);
 }
 
 /** What else belongs to the answer. */
@@ -77,7 +111,9 @@ export function sayNotes({ review, state, gaps }: Diagnosis, lang: Lang): string
   return [
     ...(state === 'starting' ? [words.kubelet] : []),
     ...(refused ? [meaningOf(recognise(refused.reasons.join(', ')), lang).advice] : []),
-    ...(preemption ? [words.victims(preemption.node, preemption.victims.map(keyOf).join(', '))] : []),
+    ...(preemption
+      ? [words.victims(preemption.node, preemption.victims.map(keyOf).join(', '))]
+      : []),
     ...gaps.map((gap) => words.gaps[gap]),
   ];
 }
@@ -86,7 +122,10 @@ export function printBetween({ least, most }: Between): string {
   return least === most ? String(least) : `${least}–${most}`;
 }
 
-export function sayLine({ nodes, fragments, tail, funnel, isCut, order }: FailedLine, lang: Lang): Headline {
+export function sayLine(
+  { nodes, fragments, tail, funnel, isCut, order }: FailedLine,
+  lang: Lang,
+): Headline {
   const words = answerTexts[lang];
   const last = funnel.at(-1);
   const furthest = fragments
@@ -103,15 +142,22 @@ export function sayLine({ nodes, fragments, tail, funnel, isCut, order }: Failed
   const [right, roomy] = [funnel[room - 1], funnel[room]];
   return [
     words.refuse(nodes),
-    right && roomy && order !== 'early' ? words.rightKind(printBetween(right), printBetween(roomy)) : words.furthest(printBetween(before), title),
+    right && roomy && order !== 'early'
+      ? words.rightKind(printBetween(right), printBetween(roomy))
+      : words.furthest(printBetween(before), title),
   ];
 }
 
 /** Behind `preemption:` a filter's reason means that it still holds when all of lower priority are gone. */
-export function sayTail(fragment: LineFragment, lang: Lang): { readonly title: string; readonly advice: string } {
+export function sayTail(
+  fragment: LineFragment,
+  lang: Lang,
+): { readonly title: string; readonly advice: string } {
   const meaning = meaningOf(fragment, lang);
   const { hurdle } = REASONS[fragment.id];
-  return hurdle === null || hurdle === 'other' ? meaning : { ...meaning, advice: answerTexts[lang].still };
+  return hurdle === null || hurdle === 'other'
+    ? meaning
+    : { ...meaning, advice: answerTexts[lang].still };
 }
 
 /** How to read its numbers, and what eviction can do. */
@@ -120,7 +166,13 @@ export function sayLineNotes(line: FailedLine, lang: Lang): string[] {
   const { nodes, counted, silent, isCut, earlier, order, fragments } = line;
   const judged = fragments.filter(({ id }) => REASONS[id].hurdle !== 'other' && id !== 'company');
   const titles = (yields: boolean) =>
-    [...new Set(judged.filter(({ id }) => (REASONS[id].yields ?? false) === yields).map((one) => lower(meaningOf(one, lang).title)))].join('; ');
+    [
+      ...new Set(
+        judged
+          .filter(({ id }) => (REASONS[id].yields ?? false) === yields)
+          .map((one) => lower(meaningOf(one, lang).title)),
+      ),
+    ].join('; ');
   return [
     nodes !== null && counted > nodes && words.overlap(counted, nodes),
     judged.some(({ id }) => REASONS[id].hurdle !== 'pod') && words.firstOnly,

@@ -29,7 +29,10 @@ export interface Diagnosis {
   readonly feasible: readonly string[];
   readonly message: string;
   /** Its own condition PodScheduled; null = it has none that says no. */
-  readonly recorded: { readonly message: string; readonly differs: 'no' | 'inWords' | 'yes' } | null;
+  readonly recorded: {
+    readonly message: string;
+    readonly differs: 'no' | 'inWords' | 'yes';
+  } | null;
   /** The smallest first; nodes that need the same share a row. */
   readonly remedies: readonly (readonly Remedy[])[];
   readonly gaps: readonly Gap[];
@@ -57,7 +60,19 @@ export type PodState =
   | 'deleted';
 
 /** What could not be checked. */
-export type Gap = 'volumes' | 'ownClaims' | 'attach' | 'namespaces' | 'devices' | 'admission' | 'pods' | 'broken' | 'rules' | 'budgets' | 'owners' | 'release';
+export type Gap =
+  | 'volumes'
+  | 'ownClaims'
+  | 'attach'
+  | 'namespaces'
+  | 'devices'
+  | 'admission'
+  | 'pods'
+  | 'broken'
+  | 'rules'
+  | 'budgets'
+  | 'owners'
+  | 'release';
 /** These change which node is taken or who leaves it, or the words; the others may hide a refusal. */
 const HARMLESS: readonly Gap[] = ['budgets', 'owners', 'release'];
 
@@ -75,7 +90,9 @@ export function podsIn({ objects, templates }: Dump): readonly Pod[] {
 /** By `web`, `shop/web`, `pod/web` or `deployment/web`; else the keys of those that may be meant. */
 export function findPod(dump: Dump, written: string): Pod | string[] {
   const pods = podsIn(dump);
-  const name = written.replace(/(^|\/)(pods?|po)\//, '$1').replace(/(^|\/)deploy\//, '$1deployment/');
+  const name = written
+    .replace(/(^|\/)(pods?|po)\//, '$1')
+    .replace(/(^|\/)deploy\//, '$1deployment/');
   const bare = ({ metadata }: Pod) => metadata.name.replace(/.*\//, '');
   const ways: readonly ((pod: Pod) => boolean)[] = [
     (pod) => keyOf(pod) === written || keyOf(pod) === name,
@@ -94,7 +111,9 @@ export function findPod(dump: Dump, written: string): Pod | string[] {
 export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagnosis {
   const search = searchFor(dump, pod, release);
   const review = reviewOf(search.profile, search.pod, search.snapshot);
-  const feasible = review.nodes.filter(({ refusals }) => refusals.length === 0).map(({ name }) => name);
+  const feasible = review.nodes
+    .filter(({ refusals }) => refusals.length === 0)
+    .map(({ name }) => name);
   const state = evidentState(dump, pod) ?? searchedState(pod, review);
   // Nodes that were not dumped are no nodes that do not exist.
   const message = review.nodes.length === 0 ? '' : textOf(review.wording);
@@ -109,7 +128,8 @@ export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagn
     review,
     feasible,
     message,
-    recorded: said === '' || state === 'gated' ? null : { message: said, differs: compared(said, message) },
+    recorded:
+      said === '' || state === 'gated' ? null : { message: said, differs: compared(said, message) },
     remedies: rowsOf(remediesFor(search, review)),
     gaps,
     isCertain: gaps.every((gap) => HARMLESS.includes(gap)),
@@ -146,14 +166,19 @@ export function checkable({ objects, kinds, problems }: Dump, pod: Pod): Pod {
     );
     // What is sought may be what could not be read.
     const isListed = (kind: string) => kinds.has(kind) && problems.length === 0;
-    if (claim === undefined) return isListed('PersistentVolumeClaim') && !('ephemeral' in volume && isByHand(pod));
-    const named = (kind: string, own: string) => objects.find((one) => one.kind === kind && one.metadata.name === own);
+    if (claim === undefined)
+      return isListed('PersistentVolumeClaim') && !('ephemeral' in volume && isByHand(pod));
+    const named = (kind: string, own: string) =>
+      objects.find((one) => one.kind === kind && one.metadata.name === own);
     const { volumeName } = claim.spec;
-    if (volumeName) return isListed('PersistentVolume') || named('PersistentVolume', volumeName) !== undefined;
+    if (volumeName)
+      return isListed('PersistentVolume') || named('PersistentVolume', volumeName) !== undefined;
     const own = named('StorageClass', classOf(claim)) as StorageClass | undefined;
     // No controller has had its chance with a claim that was written by hand.
     if (own?.volumeBindingMode !== 'WaitForFirstConsumer')
-      return !isByHand(claim) && (own !== undefined || classOf(claim) === '' || isListed('StorageClass'));
+      return (
+        !isByHand(claim) && (own !== undefined || classOf(claim) === '' || isListed('StorageClass'))
+      );
     return own.provisioner !== 'kubernetes.io/no-provisioner' || kinds.has('PersistentVolume');
   };
   const { volumes = [] } = pod.spec;
@@ -163,7 +188,10 @@ export function checkable({ objects, kinds, problems }: Dump, pod: Pod): Pod {
 }
 
 function isForeign(dump: Dump, pod: Pod): boolean {
-  return (pod.spec.schedulerName || DEFAULT_SCHEDULER) !== DEFAULT_SCHEDULER && writtenFor(dump, pod) === undefined;
+  return (
+    (pod.spec.schedulerName || DEFAULT_SCHEDULER) !== DEFAULT_SCHEDULER &&
+    writtenFor(dump, pod) === undefined
+  );
 }
 
 /** What can be told without asking a node. */
@@ -175,7 +203,9 @@ function evidentState(dump: Dump, pod: Pod): PodState | null {
   if (spec.schedulingGates !== undefined) return 'gated';
   if (isForeign(dump, pod)) {
     const isAtWork = allOf<Pod>(dump.objects, 'Pod').some(
-      (one) => one.spec.schedulerName === spec.schedulerName && (one.spec.nodeName || (!one.spec.schedulingGates && recordedOf(one))),
+      (one) =>
+        one.spec.schedulerName === spec.schedulerName &&
+        (one.spec.nodeName || (!one.spec.schedulingGates && recordedOf(one))),
     );
     return isAtWork ? 'otherScheduler' : 'noScheduler';
   }
@@ -198,7 +228,8 @@ function detailOf(dump: Dump, { spec, status }: Pod, state: PodState): string {
   const nodes = allOf<Node>(dump.objects, 'Node');
   const node = nodes.find(({ metadata }) => metadata.name === spec.nodeName);
   if (node === undefined && nodes.length > 0) return `nodes "${spec.nodeName}" not found`;
-  if (node?.status.conditions?.some((one) => one.type === 'Ready' && one.status !== 'True')) return 'NodeNotReady';
+  if (node?.status.conditions?.some((one) => one.type === 'Ready' && one.status !== 'True'))
+    return 'NodeNotReady';
   const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
   return containers.find((one) => one.state.waiting?.reason)?.state.waiting?.reason ?? '';
 }
@@ -243,9 +274,15 @@ function gapsOf(dump: Dump, pod: Pod, { snapshot, release }: Search, review: Rev
     attach: isChecked && hasClaims && isReal && !kinds.has('CSINode'),
     namespaces: !kinds.has('Namespace') && [pod, ...pods].some(asksNamespaces),
     devices: 'resourceClaims' in spec,
-    admission: isByHand(pod) && (Boolean(spec.runtimeClassName) || (Boolean(spec.priorityClassName) && spec.priority === undefined)),
+    admission:
+      isByHand(pod) &&
+      (Boolean(spec.runtimeClassName) ||
+        (Boolean(spec.priorityClassName) && spec.priority === undefined)),
     // A node that has a kubelet has pods of kube-system, too.
-    pods: isReal && snapshot.order.length > 0 && new Set(pods.map((one) => one.metadata.namespace)).size < 2,
+    pods:
+      isReal &&
+      snapshot.order.length > 0 &&
+      new Set(pods.map((one) => one.metadata.namespace)).size < 2,
     broken: dump.problems.length > 0,
     rules: isForeign(dump, pod),
     budgets: review.preemption !== null && !kinds.has('PodDisruptionBudget'),
@@ -279,19 +316,28 @@ export function listPods(dump: Dump): readonly Listed[] {
   let glanced = 0;
   const listed = podsIn(dump).map((pod): Listed => {
     const state = evidentState(dump, pod);
-    const isWaiting = !idle.has(pod) && state !== 'placed' && state !== 'ended' && state !== 'deleted';
+    const isWaiting =
+      !idle.has(pod) && state !== 'placed' && state !== 'ended' && state !== 'deleted';
     const line = { key: keyOf(pod), name: pod.metadata.name, isWaiting, state, reason: null };
     if (state !== null || !isWaiting || glanced === GLANCED_MOST) return line;
     glanced += 1;
     const search = searchFor(dump, pod);
-    const { feasible, refused, refusals } = findFeasibleNodes(search.profile, search.pod, search.snapshot);
-    if (feasible.length > 0) return { ...line, state: checkable(dump, pod) === pod ? 'fits' : null };
+    const { feasible, refused, refusals } = findFeasibleNodes(
+      search.profile,
+      search.pod,
+      search.snapshot,
+    );
+    if (feasible.length > 0)
+      return { ...line, state: checkable(dump, pod) === pod ? 'fits' : null };
     const reach = ({ id }: Recognised) => HURDLES.indexOf(REASONS[id].hurdle ?? 'pod');
-    const [reason = null] = [...new Set((refused ? [refused] : refusals).flatMap(({ reasons }) => reasons))]
+    const [reason = null] = [
+      ...new Set((refused ? [refused] : refusals).flatMap(({ reasons }) => reasons)),
+    ]
       .map(recognise)
       .sort((a, b) => reach(b) - reach(a));
     return { ...line, state: 'unschedulable', reason };
   });
-  const rank = ({ isWaiting, state }: Listed) => (isWaiting ? (state === 'starting' ? 2 : Number(state !== 'unschedulable')) : 3);
+  const rank = ({ isWaiting, state }: Listed) =>
+    isWaiting ? (state === 'starting' ? 2 : Number(state !== 'unschedulable')) : 3;
   return listed.sort((a, b) => rank(a) - rank(b));
 }

@@ -70,7 +70,8 @@ export function* readDump(files: readonly DumpFile[]): Work<Dump> {
     const placeOf = lineCounter(text);
     for (const piece of piecesOf(text)) {
       const faults = 'error' in piece ? [piece.error] : take(pile, piece.value, piece.listed);
-      for (const message of faults) problems.push({ file: file.name, message, ...placeOf(piece.at) });
+      for (const message of faults)
+        problems.push({ file: file.name, message, ...placeOf(piece.at) });
       yield (before + piece.at) / size;
     }
     before += file.text.length;
@@ -93,7 +94,9 @@ export function allOf<O extends KubeObject>(objects: readonly KubeObject[], kind
 /** `v1.29.3-eks-ae9a62a`; without a patch, a late one. */
 export function releaseOf(version: string): Release | null {
   const [, minor, patch = 9] = /^v?1\.(\d\d)(?:\.(\d\d?))?(?:$|[-+])/.exec(version) ?? [];
-  return minor === undefined ? null : { minor: Number(minor), patch: Number(patch), featureGates: {} };
+  return minor === undefined
+    ? null
+    : { minor: Number(minor), patch: Number(patch), featureGates: {} };
 }
 
 /** Problems come in the order of the text, nearly always: lines are counted once. */
@@ -115,7 +118,14 @@ function fieldsOf(value: unknown): Fields {
   return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
 
-const WORKLOADS = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob'];
+const WORKLOADS = [
+  'Deployment',
+  'StatefulSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+];
 const UNASKED = ['ConfigMap', 'Event', 'Lease', 'Deployment'];
 
 /** Returns what is wrong with it. `listed`: the API's own lists name the kind once for all items. */
@@ -154,7 +164,14 @@ function decoded(name: string, given: Fields): KubeObject | string {
   const { namespace, ...rest } = fieldsOf(given.metadata);
   const metadata = kind.isNamespaced ? { ...rest, namespace: namespace || 'default' } : rest;
   const { apiVersion } = kind;
-  const whole = { ...given, apiVersion, kind: name, metadata, spec: given.spec ?? {}, status: given.status ?? {} };
+  const whole = {
+    ...given,
+    apiVersion,
+    kind: name,
+    metadata,
+    spec: given.spec ?? {},
+    status: given.status ?? {},
+  };
   try {
     const { value, error } = decodeAs(name, whole);
     if (error !== '') return error;
@@ -176,7 +193,10 @@ function withRoom(node: Node): Node {
   const { metadata, status } = node;
   return {
     ...node,
-    metadata: { ...metadata, labels: { 'kubernetes.io/hostname': metadata.name, ...metadata.labels } },
+    metadata: {
+      ...metadata,
+      labels: { 'kubernetes.io/hostname': metadata.name, ...metadata.labels },
+    },
     status: { ...status, allocatable: { pods: '110', ...(status.allocatable ?? status.capacity) } },
   };
 }
@@ -190,7 +210,11 @@ function templateOf(kind: string, given: Fields): Template | string {
   const outer = fieldsOf(given.spec);
   const spec = kind === 'CronJob' ? fieldsOf(fieldsOf(outer.jobTemplate).spec) : outer;
   const template: Partial<PodTemplate> = fieldsOf(spec.template);
-  const metadata = { name: `${kind.toLowerCase()}/${name}`, namespace, labels: template.metadata?.labels };
+  const metadata = {
+    name: `${kind.toLowerCase()}/${name}`,
+    namespace,
+    labels: template.metadata?.labels,
+  };
   const pod = decoded('Pod', { metadata, spec: template.spec });
   if (typeof pod === 'string') return pod;
   const count = spec.replicas ?? spec.parallelism;
@@ -199,7 +223,8 @@ function templateOf(kind: string, given: Fields): Template | string {
 }
 
 function takeConfiguration(pile: Pile, { profiles, percentageOfNodesToScore }: Fields): string[] {
-  const say = (path: string | null, message: string) => `KubeSchedulerConfiguration: ${path}: ${message}`;
+  const say = (path: string | null, message: string) =>
+    `KubeSchedulerConfiguration: ${path}: ${message}`;
   const read = v.safeParse(scheduler, { profiles, percentageOfNodesToScore });
   if (!read.success) return read.issues.map((one) => say(v.getDotPath(one), one.message));
   const faults = faultsOfScheduler(read.output, []);
@@ -230,7 +255,10 @@ function admission(objects: readonly KubeObject[]) {
       ? claim
       : { ...claim, spec: { ...spec, storageClassName } };
   };
-  const byKind: Readonly<Record<string, (object: never) => KubeObject>> = { Pod: ofPod, PersistentVolumeClaim: ofClaim };
+  const byKind: Readonly<Record<string, (object: never) => KubeObject>> = {
+    Pod: ofPod,
+    PersistentVolumeClaim: ofClaim,
+  };
   // Each is given its own kind, and gives the same back.
   return <O extends KubeObject>(object: O) =>
     ((isByHand(object) && byKind[object.kind]?.(object as never)) || object) as O;
@@ -240,6 +268,8 @@ function admission(objects: readonly KubeObject[]) {
 function missingNamespaces(objects: readonly KubeObject[], pile: Pile): KubeObject[] {
   return [...new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))]
     .filter((name) => !pile.objects.has(`Namespace/${name}`))
-    .map((name) => decoded('Namespace', { metadata: { name, labels: { 'kubernetes.io/metadata.name': name } } }))
+    .map((name) =>
+      decoded('Namespace', { metadata: { name, labels: { 'kubernetes.io/metadata.name': name } } }),
+    )
     .filter((one) => typeof one !== 'string');
 }

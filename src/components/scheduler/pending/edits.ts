@@ -57,14 +57,19 @@ export function diffOf(edits: readonly Edit[]): readonly string[] {
     const lines = (sign: string, value: unknown) =>
       value === undefined
         ? []
-        : yamlLines(typeof last === 'number' ? [value] : { [last]: value }).map((line) => `${sign} ${line}`);
-    const steps = path.slice(0, -1).map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`));
+        : yamlLines(typeof last === 'number' ? [value] : { [last]: value }).map(
+            (line) => `${sign} ${line}`,
+          );
+    const steps = path
+      .slice(0, -1)
+      .map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`));
     return [`# ${steps.join('').slice(1)}`, ...lines('-', from), ...lines('+', to)];
   });
 }
 
 /** A dump is a stranger's text, and this line is pasted into a shell. */
 export function kubectl(...words: readonly string[]): string {
-  const quoted = (word: string) => (/^[\w./=:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+  const quoted = (word: string) =>
+    /^[\w./=:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
   return ['kubectl', ...words.map(quoted)].join(' ');
 }

@@ -1,21 +1,39 @@
 /** A shop's cluster, for whoever has none at hand: 25 nodes, and four pods that wait, each for a reason of its own. */
 export function exampleDump(): string {
   const nodes = [
-    ...pool('cp', 3).map((name) => node(name, 'ssd', { taints: [taint('node-role.kubernetes.io/control-plane')] })),
-    ...pool('gpu', 4).map((name) => node(name, 'ssd', { taints: [taint(GPU, 'present')] }, { [GPU]: 1 })),
+    ...pool('cp', 3).map((name) =>
+      node(name, 'ssd', { taints: [taint('node-role.kubernetes.io/control-plane')] }),
+    ),
+    ...pool('gpu', 4).map((name) =>
+      node(name, 'ssd', { taints: [taint(GPU, 'present')] }, { [GPU]: 1 }),
+    ),
     ...[...pool('a', 6), 'c-3', 'c-4', 'c-5'].map((name) => node(name, 'ssd')),
     ...[...pool('b', 6), ...pool('c', 2)].map((name) => node(name, 'hdd')),
-    node('c-6', 'ssd', { unschedulable: true, taints: [taint('node.kubernetes.io/unschedulable')] }),
+    node('c-6', 'ssd', {
+      unschedulable: true,
+      taints: [taint('node.kubernetes.io/unschedulable')],
+    }),
   ];
-  const apart = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'search' } } };
+  const apart = {
+    topologyKey: 'kubernetes.io/hostname',
+    labelSelector: { matchLabels: { app: 'search' } },
+  };
   const search = (i: number, nodeName?: string) =>
-    pod(`search-${i}`, { cpu: 4, memory: '16Gi' }, {
-      nodeName,
-      nodeSelector: { disk: 'ssd' },
-      affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } },
-    });
+    pod(
+      `search-${i}`,
+      { cpu: 4, memory: '16Gi' },
+      {
+        nodeName,
+        nodeSelector: { disk: 'ssd' },
+        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } },
+      },
+    );
   const learner = (name: string, nodeName?: string) =>
-    pod(name, { cpu: 2, memory: '8Gi', [GPU]: 1 }, { nodeName, tolerations: [{ key: GPU, operator: 'Exists' }] });
+    pod(
+      name,
+      { cpu: 2, memory: '8Gi', [GPU]: 1 },
+      { nodeName, tolerations: [{ key: GPU, operator: 'Exists' }] },
+    );
   const small = { cpu: '500m', memory: '1Gi' };
   const pods = [
     search(2),
@@ -32,6 +50,10 @@ export function exampleDump(): string {
   ];
   return JSON.stringify({ apiVersion: 'v1', items: [...nodes, ...pods], kind: 'List' });
 }
+
+/** What its pod `search-2` hears. */
+export const EXAMPLE_LINE =
+  "0/25 nodes are available: 1 node(s) were unschedulable, 2 Insufficient memory, 2 node(s) didn't match pod anti-affinity rules, 3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 4 node(s) had untolerated taint {nvidia.com/gpu: present}, 6 Insufficient cpu, 8 node(s) didn't match Pod's node affinity/selector. preemption: 0/25 nodes are available: 16 Preemption is not helpful for scheduling, 9 No preemption victims found for incoming pod.";
 
 const GPU = 'nvidia.com/gpu';
 const BUSY = [
@@ -53,7 +75,10 @@ function taint(key: string, value?: string) {
 }
 
 function node(name: string, disk: string, spec = {}, more = {}) {
-  const status = { allocatable: { cpu: 16, memory: '64Gi', ...more }, nodeInfo: { kubeletVersion: 'v1.33.5' } };
+  const status = {
+    allocatable: { cpu: 16, memory: '64Gi', ...more },
+    nodeInfo: { kubeletVersion: 'v1.33.5' },
+  };
   return { apiVersion: 'v1', kind: 'Node', metadata: { name, labels: { disk } }, spec, status };
 }
 

@@ -1,4 +1,11 @@
-import { EARLY_HURDLES, HURDLES, type Hurdle, REASONS, type ReasonId, type Recognised } from './knownReasons';
+import {
+  EARLY_HURDLES,
+  HURDLES,
+  type Hurdle,
+  REASONS,
+  type ReasonId,
+  type Recognised,
+} from './knownReasons';
 
 /** What `0/25 nodes are available: …` tells by itself, wherever it was copied from. */
 export interface FailedLine {
@@ -24,6 +31,8 @@ export interface LineFragment extends Recognised {
   readonly count: number | null;
   /** Verbatim, without the breaks of lines. */
   readonly reason: string;
+  /** What stands before it: `preemption: 0/3 nodes are available: `. */
+  readonly lead?: string;
 }
 export interface Between {
   readonly least: number;
@@ -42,7 +51,10 @@ const NAME = '\\s*((?:[\\w/-]|\\.(?=\\w|\\n[\\w.-]+/)|\\n(?=[\\w./-]*[,.]))+)';
 const ENCLOSED = '([^"{}[\\]]{0,400}?)';
 const FORMS = Object.entries(REASONS).flatMap(([id, { forms }]) =>
   forms.map((form) => {
-    const source = form.split('*').map(loose).join(form.endsWith('*') ? `${NAME}\\s*?` : ENCLOSED);
+    const source = form
+      .split('*')
+      .map(loose)
+      .join(form.endsWith('*') ? `${NAME}\\s*?` : ENCLOSED);
     const pattern = new RegExp(`${source}(?= *(?:[,.;"'\`…\\n]|$)|  )`, 'y');
     return { id: id as ReasonId, form, pattern }; // the keys of the table
   }),
@@ -58,7 +70,10 @@ export function readLine(given: string): FailedLine | null {
   const heads = [...text.matchAll(new RegExp(`(${PREEMPTION}\\s*)?${HEAD}`, 'g'))];
   const own = heads.filter(([, before]) => before === undefined);
   const head = own.at(-1);
-  const start = head === undefined ? (bareStart(text.slice(0, heads[0]?.index)) ?? heads[0]?.index) : head.index + head[0].length;
+  const start =
+    head === undefined
+      ? (bareStart(text.slice(0, heads[0]?.index)) ?? heads[0]?.index)
+      : head.index + head[0].length;
   if (start === undefined) return null;
   const cursor = { rest: text.slice(start), isCut: false };
   const fragments = listAt(cursor);
@@ -76,7 +91,12 @@ export function readLine(given: string): FailedLine | null {
     earlier: Math.max(0, own.length - 1),
     counted: sum(fragments.map(({ count }) => count ?? 0)),
     order,
-    ...funnelOf(nodes, fragments, order === 'early' ? EARLY_HURDLES : HURDLES, cursor.isCut && tail.length === 0),
+    ...funnelOf(
+      nodes,
+      fragments,
+      order === 'early' ? EARLY_HURDLES : HURDLES,
+      cursor.isCut && tail.length === 0,
+    ),
   };
 }
 
@@ -149,9 +169,15 @@ function tailAt(cursor: Cursor): LineFragment[] {
   };
   aside();
   // A plugin that nobody knows may have had its say before.
-  const other = take(cursor, `,? ?[^\\n]{1,200}?,(?=\\s*${PREEMPTION})`)?.replace(/^[,\s]+|[,\s]+$/g, '');
+  const other = take(cursor, `,? ?[^\\n]{1,200}?,(?=\\s*${PREEMPTION})`)?.replace(
+    /^[,\s]+|[,\s]+$/g,
+    '',
+  );
   if (other) found.push({ count: null, id: 'unknown', name: '', reason: other });
-  if (take(cursor, `,?\\s*${PREEMPTION}\\s*(?:${HEAD})?`) !== undefined) found.push(...listAt(cursor));
+  const head = take(cursor, `,?\\s*${PREEMPTION}\\s*(?:${HEAD})?`)?.replace(/[^\d/]/g, '');
+  const lead = `preemption: ${head && `${head} nodes are available: `}`;
+  if (head !== undefined)
+    found.push(...listAt(cursor).map((one, i) => (i === 0 ? { ...one, lead } : one)));
   aside();
   return found;
 }
@@ -208,7 +234,9 @@ function funnelOf(
     const all = own.find(({ id }) => id === 'company');
     const counts = (all === undefined ? own : [all]).map(({ count }) => count ?? nodes);
     const most = sum(counts);
-    return own.length === 0 ? [] : { hurdle, most, least: SEVERAL.includes(hurdle) ? Math.max(...counts) : most };
+    return own.length === 0
+      ? []
+      : { hurdle, most, least: SEVERAL.includes(hurdle) ? Math.max(...counts) : most };
   });
   const total = (bound: keyof Between, from: number, to?: number) =>
     sum(refused.slice(from, to).map((one) => one[bound]));

@@ -56,7 +56,8 @@ export const MENDERS: Readonly<Record<string, (refused: Refused) => Change | nul
   NodeAffinity: (refused) => (refused.prefersLabel ? label(refused) : null) ?? accept(refused),
   NodePorts: freePort,
   NodeResourcesFit: makeRoom,
-  VolumeRestrictions: (refused) => moveAway(refused) ?? moveHolder(refused) ?? giveUpVolume(refused),
+  VolumeRestrictions: (refused) =>
+    moveAway(refused) ?? moveHolder(refused) ?? giveUpVolume(refused),
   NodeVolumeLimits: (refused) => moveAway(refused) ?? giveUpVolume(refused),
   VolumeBinding: giveUpVolume,
   VolumeZone: giveUpVolume,
@@ -64,9 +65,15 @@ export const MENDERS: Readonly<Record<string, (refused: Refused) => Change | nul
   InterPodAffinity: soften,
 };
 
-function change(type: Change['type'], values: Values, edits: readonly Edit[], more: Partial<Change> = {}): Change {
+function change(
+  type: Change['type'],
+  values: Values,
+  edits: readonly Edit[],
+  more: Partial<Change> = {},
+): Change {
   const of = more.commands === undefined ? 'pod' : 'cluster';
-  const diff = more.commands === undefined ? diffOf(edits.filter(({ key }) => key === edits[0]?.key)) : [];
+  const diff =
+    more.commands === undefined ? diffOf(edits.filter(({ key }) => key === edits[0]?.key)) : [];
   return { type, of, values, amount: 1, isLastResort: false, edits, diff, commands: [], ...more };
 }
 
@@ -105,22 +112,35 @@ const FACT = /^(metadata\.name$|((beta|node|topology|failure-domain\.beta)\.)?ku
 
 function label({ node, refusal }: Refused): Change | null {
   const { key, operator, values, has } = refusal.operands[0] ?? {};
-  if (typeof key !== 'string' || FACT.test(key) || (operator !== 'In' && operator !== 'Exists')) return null;
+  if (typeof key !== 'string' || FACT.test(key) || (operator !== 'In' && operator !== 'Exists'))
+    return null;
   const [value = ''] = String(values).split(',');
   const words = [`${key}=${value}`, ...(has === undefined ? [] : ['--overwrite'])];
-  return change('label', { label: `${key}=${value}` }, [editOf(node, ['metadata', 'labels', key], value)], {
-    commands: [kubectl('label', 'node', node.metadata.name, ...words)],
-  });
+  return change(
+    'label',
+    { label: `${key}=${value}` },
+    [editOf(node, ['metadata', 'labels', key], value)],
+    {
+      commands: [kubectl('label', 'node', node.metadata.name, ...words)],
+    },
+  );
 }
 
 function accept(refused: Refused): Change | null {
   const { pod, node, refusal } = refused;
   if (recognise(refusal.reasons.join()).id === 'enforced') return label(refused);
   const { name, labels = {} } = node.metadata;
-  const resort = (key: string) => ({ isLastResort: /^metadata\.name$|kubernetes\.io\/(os|arch)$/.test(key) });
+  const resort = (key: string) => ({
+    isLastResort: /^metadata\.name$|kubernetes\.io\/(os|arch)$/.test(key),
+  });
   for (const [key, value] of Object.entries(pod.spec.nodeSelector ?? {}))
     if (labels[key] !== value)
-      return change('unselect', { label: shortKey(`${key}=${value}`) }, [editOf(pod, ['spec', 'nodeSelector', key])], resort(key));
+      return change(
+        'unselect',
+        { label: shortKey(`${key}=${value}`) },
+        [editOf(pod, ['spec', 'nodeSelector', key])],
+        resort(key),
+      );
   const required = ['spec', 'affinity', 'nodeAffinity', REQUIRED];
   const terms = pod.spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
   const unmet = terms.map((term, t) => {
@@ -131,17 +151,25 @@ function accept(refused: Refused): Change | null {
         path: [...required, 'nodeSelectorTerms', t, list, i],
       })),
     );
-    return all.filter(({ rule, has }) => !isMet(rule, has)).map((one) => ({ ...one, isAlone: all.length === 1 }));
+    return all
+      .filter(({ rule, has }) => !isMet(rule, has))
+      .map((one) => ({ ...one, isAlone: all.length === 1 }));
   });
   const first = unmet.filter((term) => term.length > 0).sort((a, b) => a.length - b.length)[0]?.[0];
-  if (first === undefined) return change('unselect', { label: 'nodeAffinity' }, [editOf(pod, required)]);
+  if (first === undefined)
+    return change('unselect', { label: 'nodeAffinity' }, [editOf(pod, required)]);
   const { rule, has, path, isAlone } = first;
   if (rule.operator === 'In' && has !== undefined && rule.key !== 'metadata.name') {
     const edit = editOf(pod, [...path, 'values', rule.values?.length ?? 0], has);
     return change('accept', { label: shortKey(`${rule.key}=${has}`) }, [edit], resort(rule.key));
   }
   // An empty term is met by no node, and a term that every node meets makes its alternatives idle.
-  return change('unselect', { label: printed(rule) }, [editOf(pod, isAlone ? required : path)], resort(rule.key));
+  return change(
+    'unselect',
+    { label: printed(rule) },
+    [editOf(pod, isAlone ? required : path)],
+    resort(rule.key),
+  );
 }
 
 function printed({ key, operator, values = [] }: Requirement): string {
@@ -158,7 +186,9 @@ function freePort(refused: Refused): Change | null {
   const { pod, refusal } = refused;
   const port = Number(refusal.operands[0]?.port);
   const edits = containersOf(pod).flatMap(({ container: { ports = [] }, path }) =>
-    ports.flatMap(({ hostPort }, i) => (hostPort === port ? editOf(pod, [...path, 'ports', i, 'hostPort']) : [])),
+    ports.flatMap(({ hostPort }, i) =>
+      hostPort === port ? editOf(pod, [...path, 'ports', i, 'hostPort']) : [],
+    ),
   );
   if (pod.spec.hostNetwork !== true) return change('port', { port }, edits);
   // On the host's network every port is one of the host.
@@ -171,7 +201,9 @@ function makeRoom(refused: Refused): Change | null {
   const smaller = refusal.operands.map((short) => askLess(pod, short));
   const isEmptied = smaller.some((one) => one?.type !== 'less');
   // What no node of this size has cannot be made free.
-  const beyond = smaller.find((one) => Number(one?.values.request) > Number(one?.values.allocatable));
+  const beyond = smaller.find(
+    (one) => Number(one?.values.request) > Number(one?.values.allocatable),
+  );
   return beyond ?? (isEmptied ? moveAway(refused) : null) ?? smaller[0] ?? null;
 }
 
@@ -182,7 +214,8 @@ function askLess(pod: Pod, short: Values): Change | null {
   const free = Math.max(0, Number(short.allocatable) - Number(short.used));
   const read = resource === 'cpu' ? milliValueOf : unitsOf;
   const page = /^hugepages-(.*)/.exec(resource)?.[1];
-  const step = unitsOf(page) || (/^(memory|ephemeral-storage)$/.test(resource) && free >= MIB ? MIB : 1);
+  const step =
+    unitsOf(page) || (/^(memory|ephemeral-storage)$/.test(resource) && free >= MIB ? MIB : 1);
   const holders: { path: Path; container: { readonly resources?: Resources } }[] = [
     ...containersOf(pod),
     { container: pod.spec, path: ['spec'] },
@@ -201,7 +234,9 @@ function askLess(pod: Pod, short: Values): Change | null {
   const totalFor = (caps: readonly number[]) => {
     const next = edited(pod, editsFor(caps)) ?? pod;
     // Containers may not ask for more than their pod does.
-    const ways = next.spec.resources ? [next, { ...next, spec: { ...next.spec, resources: {} } }] : [next];
+    const ways = next.spec.resources
+      ? [next, { ...next, spec: { ...next.spec, resources: {} } }]
+      : [next];
     return Math.max(...ways.map((one) => requestsOf(one).requests[resource] ?? 0));
   };
   const most = Math.floor(free / step);
@@ -210,7 +245,10 @@ function askLess(pod: Pod, short: Values): Change | null {
   // An init container runs alone, and may keep more than those that run side by side.
   if (editsFor(caps).length > 1)
     for (const i of asked.keys())
-      caps = caps.with(i, highest(level, most, (cap) => totalFor(caps.with(i, cap)) <= free));
+      caps = caps.with(
+        i,
+        highest(level, most, (cap) => totalFor(caps.with(i, cap)) <= free),
+      );
   const left = totalFor(caps);
   if (left > free) return null;
   const less = Number(short.request) - left;
@@ -239,13 +277,19 @@ function moveAway({ info, refusal, ask }: Refused): Change | null {
   const resource = String(refusal.operands.at(-1)?.resource);
   const sizeOf = (one: Pod) => requestsOf(one).requests[resource] ?? 0;
   const movable = info.pods
-    .filter(({ metadata }) => !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node'))
+    .filter(
+      ({ metadata }) =>
+        !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node'),
+    )
     .sort((a, b) => priorityOf(a) - priorityOf(b) || sizeOf(b) - sizeOf(a));
   const isEnough = (gone: readonly Pod[]) => ask([], gone.reduce(withoutPod, info)) === null;
   const alone = movable.find((one) => isEnough([one]));
   if (alone !== undefined) return moving([alone]);
   if (!isEnough(movable)) return null;
-  let gone = movable.slice(0, 1 + highest(0, movable.length, (count) => !isEnough(movable.slice(0, count))));
+  let gone = movable.slice(
+    0,
+    1 + highest(0, movable.length, (count) => !isEnough(movable.slice(0, count))),
+  );
   for (const one of gone.toReversed()) {
     const fewer = gone.filter((other) => other !== one);
     if (isEnough(fewer)) gone = fewer;
@@ -255,14 +299,24 @@ function moveAway({ info, refusal, ask }: Refused): Change | null {
 
 function moving(pods: readonly Pod[]): Change {
   const values = { count: pods.length, pod: pods[0]?.metadata.name ?? '' };
-  return change('move', values, pods.map((one) => editOf(one, [])), {
-    amount: 1 + pods.length,
-    commands: pods.map(({ metadata }) => kubectl('delete', 'pod', '-n', metadata.namespace ?? '', metadata.name)),
-  });
+  return change(
+    'move',
+    values,
+    pods.map((one) => editOf(one, [])),
+    {
+      amount: 1 + pods.length,
+      commands: pods.map(({ metadata }) =>
+        kubectl('delete', 'pod', '-n', metadata.namespace ?? '', metadata.name),
+      ),
+    },
+  );
 }
 
 /** The claim that a volume stands for; undefined = it is of another sort. */
-export function claimNameOf({ metadata }: Pod, volume: Readonly<Record<string, unknown>>): string | undefined {
+export function claimNameOf(
+  { metadata }: Pod,
+  volume: Readonly<Record<string, unknown>>,
+): string | undefined {
   if (volume.ephemeral !== undefined) return `${metadata.name}-${volume.name}`;
   // It was decoded as a Volume.
   return (volume.persistentVolumeClaim as { readonly claimName: string } | undefined)?.claimName;
@@ -274,7 +328,8 @@ function placedIn({ nodes }: Snapshot): Pod[] {
 
 /** A claim for one pod alone is held by a pod on another node. */
 function moveHolder({ pod, snapshot, ask }: Refused): Change | null {
-  const claimsOf = (one: Pod) => (one.spec.volumes ?? []).flatMap((volume) => claimNameOf(one, volume) ?? []);
+  const claimsOf = (one: Pod) =>
+    (one.spec.volumes ?? []).flatMap((volume) => claimNameOf(one, volume) ?? []);
   const own = claimsOf(pod);
   const holder = placedIn(snapshot).find(
     (one) =>
@@ -295,7 +350,8 @@ function giveUpVolume({ pod, ask }: Refused): Change | null {
       : { volume, edit: editOf(pod, ['spec', 'volumes', i], { name: volume.name, emptyDir: {} }) },
   );
   const found =
-    all.find((one) => ask(all.filter((other) => other !== one).map(({ edit }) => edit)) !== null) ?? all[0];
+    all.find((one) => ask(all.filter((other) => other !== one).map(({ edit }) => edit)) !== null) ??
+    all[0];
   if (found === undefined) return null;
   const claim = claimNameOf(pod, found.volume) ?? String(found.volume.name);
   return change('volume', { claim }, [found.edit], { isLastResort: true, amount: 2 });
@@ -318,7 +374,11 @@ function spreadLess({ pod, node, refusal, release, ask }: Refused): Change | nul
   if (missing !== undefined) {
     // A key may stand once with each action.
     const hasTwin = all.some((one) => one !== own && one.topologyKey === own.topologyKey);
-    return change('anyway', { key }, hasTwin ? [editOf(pod, path)] : set('whenUnsatisfiable', 'ScheduleAnyway'));
+    return change(
+      'anyway',
+      { key },
+      hasTwin ? [editOf(pod, path)] : set('whenUnsatisfiable', 'ScheduleAnyway'),
+    );
   }
   // These keep the spread as even as it was meant. The policies are on by default since 1.26.
   const policies = isSince(release, 26) ? ['nodeTaintsPolicy', 'nodeAffinityPolicy'] : [];
@@ -356,26 +416,43 @@ function soften({ pod, snapshot, refusal, ask, once }: Refused): Change | null {
   const [topologyKey = ''] = String(missing ?? domain).split('=');
   const key = shortKey(topologyKey);
   const { id } = recognise(refusal.reasons.join());
-  const within = (of: Pod, rules: Rules) => termsOf(of, rules).filter((one) => one.topologyKey === topologyKey);
+  const within = (of: Pod, rules: Rules) =>
+    termsOf(of, rules).filter((one) => one.topologyKey === topologyKey);
   if (id === 'seeks') {
     const ways = [...within(pod, 'podAffinity'), ...termsOf(pod, 'podAffinity')].map((term) =>
       change('near', { key: shortKey(term.topologyKey) }, softened(pod, 'podAffinity', term)),
     );
-    return ways.find(({ edits }) => !isSameJson(ask(edits)?.reasons, refusal.reasons)) ?? ways[0] ?? null;
+    return (
+      ways.find(({ edits }) => !isSameJson(ask(edits)?.reasons, refusal.reasons)) ?? ways[0] ?? null
+    );
   }
   // Anti-affinity holds both ways, so replicas that run with the same rule would still keep the pod away.
   const apart = (holder: Pod, term: PodAffinityTerm) =>
     once(JSON.stringify([holder === pod, holder.metadata.namespace, term]), () => {
       const others = placedIn(snapshot)
-        .filter((one) => one.metadata.namespace === holder.metadata.namespace && selects(term.labelSelector, pod.metadata.labels))
+        .filter(
+          (one) =>
+            one.metadata.namespace === holder.metadata.namespace &&
+            selects(term.labelSelector, pod.metadata.labels),
+        )
         .map((one) => ({ one, edits: softened(one, 'podAntiAffinity', term) }))
         .filter(({ edits }) => edits.length > 0);
       const edits = others.flatMap((other) => other.edits);
       if (holder !== pod)
-        return change('theirs', { pod: keyOf(others[0]?.one ?? holder), others: others.length }, edits, { of: 'cluster', amount: 2 });
+        return change(
+          'theirs',
+          { pod: keyOf(others[0]?.one ?? holder), others: others.length },
+          edits,
+          { of: 'cluster', amount: 2 },
+        );
       const revisionOf = (one: Pod) => one.metadata.labels?.['pod-template-hash'];
-      const older = others.filter(({ one }) => revisionOf(pod) && revisionOf(one) !== revisionOf(pod)).length;
-      return change('apart', { key, others: others.length, older }, [...softened(pod, 'podAntiAffinity', term), ...edits]);
+      const older = others.filter(
+        ({ one }) => revisionOf(pod) && revisionOf(one) !== revisionOf(pod),
+      ).length;
+      return change('apart', { key, others: others.length, older }, [
+        ...softened(pod, 'podAntiAffinity', term),
+        ...edits,
+      ]);
     });
   const ways: Change[] = [];
   // The filter names the other pod without its namespace.

@@ -39,7 +39,9 @@ export function remediesFor(search: Search, { nodes }: Review): readonly Remedy[
   const refusing = nodes.filter(({ refusals }) => refusals.length > 0);
   if (refusing.length === 0) return [];
   const root = new Trial(search, cacheOf(search.snapshot));
-  const atVolume = nodes.filter(({ refusals }) => !refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin)));
+  const atVolume = nodes.filter(
+    ({ refusals }) => !refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin)),
+  );
   // Where its data lies on one node, that node was meant to have the label.
   const home = atVolume.length === 1 && nodes.length > 1 ? atVolume[0]?.name : undefined;
   return refusing
@@ -47,9 +49,16 @@ export function remediesFor(search: Search, { nodes }: Review): readonly Remedy[
     .sort(bySize)
     .map((remedy, rank) => {
       const { node, changes } = remedy;
-      if (rank >= WITH_SECOND_WAY || !changes.some(({ type }) => /label|unselect|accept/.test(type))) return remedy;
+      if (
+        rank >= WITH_SECOND_WAY ||
+        !changes.some(({ type }) => /label|unselect|accept/.test(type))
+      )
+        return remedy;
       const other = remedyOn(root, node, node !== home);
-      const isWorth = other.stuck === null && other.changes.length <= changes.length && likenessOf(other) !== likenessOf(remedy);
+      const isWorth =
+        other.stuck === null &&
+        other.changes.length <= changes.length &&
+        likenessOf(other) !== likenessOf(remedy);
       return isWorth ? { ...remedy, instead: other.changes } : remedy;
     });
 }
@@ -69,7 +78,13 @@ function bySize(a: Remedy, b: Remedy): number {
 }
 
 function likenessOf({ changes, stuck }: Remedy): string {
-  const alike = changes.map(({ type, values: { used: _used, allocatable: _all, pod, ...rest } }) => [type, rest, type === 'move' || pod]);
+  const alike = changes.map(
+    ({ type, values: { used: _used, allocatable: _all, pod, ...rest } }) => [
+      type,
+      rest,
+      type === 'move' || pod,
+    ],
+  );
   return JSON.stringify([alike, stuck?.reasons]);
 }
 
@@ -90,7 +105,9 @@ function remedyOn(root: Trial, name: string, prefersLabel: boolean): Remedy {
   const gone = new Set<string>();
   const infoIn = ({ search }: Trial) => {
     const info = search.snapshot.nodes.get(name) as NodeInfo; // no edit deletes a node
-    return gone.size === 0 ? info : info.pods.filter((one) => gone.has(keyOf(one))).reduce(withoutPod, info);
+    return gone.size === 0
+      ? info
+      : info.pods.filter((one) => gone.has(keyOf(one))).reduce(withoutPod, info);
   };
   let trial = root;
   let open = filters;
@@ -98,7 +115,8 @@ function remedyOn(root: Trial, name: string, prefersLabel: boolean): Remedy {
     const [now, info] = [trial, infoIn(trial)];
     const filter = open.find((one) => now.ask(one, info) !== null);
     const refusal = filter && now.ask(filter, info);
-    if (!filter || !refusal || info.node === null) return { node: name, changes, instead: [], stuck: null };
+    if (!filter || !refusal || info.node === null)
+      return { node: name, changes, instead: [], stuck: null };
     const change = MENDERS[refusal.plugin]?.({
       ...now.search,
       release,
@@ -109,11 +127,13 @@ function remedyOn(root: Trial, name: string, prefersLabel: boolean): Remedy {
       ask: (edits, other) => now.after(edits).ask(filter, other ?? infoIn(now.after(edits))),
       once: (key, make) => kept(now.changes, key, make),
     });
-    if (!change || changes.length === CHANGES_MOST) return { node: name, changes: [], instead: [], stuck: refusal };
+    if (!change || changes.length === CHANGES_MOST)
+      return { node: name, changes: [], instead: [], stuck: refusal };
     changes.push(change);
     // Filters can be asked about a node with fewer pods, as preemption does, without counting anew.
     const isHere = ({ key }: Edit) => info.pods.some((one) => keyOf(one) === key);
-    if (change.type === 'move' && change.edits.every(isHere)) for (const { key } of change.edits) gone.add(key);
+    if (change.type === 'move' && change.edits.every(isHere))
+      for (const { key } of change.edits) gone.add(key);
     else trial = now.after(change.edits);
     open = change.type === 'less' || change.type === 'without' ? [filter] : filters;
   }
@@ -138,7 +158,9 @@ class Trial {
 
   after(edits: readonly Edit[]): Trial {
     if (edits.length === 0) return this;
-    return kept(this.next, edits, () => kept(this.next, JSON.stringify(edits), () => this.edit(edits)));
+    return kept(this.next, edits, () =>
+      kept(this.next, JSON.stringify(edits), () => this.edit(edits)),
+    );
   }
 
   private edit(edits: readonly Edit[]): Trial {
@@ -174,7 +196,8 @@ function kept<K, V>(map: Map<K, V>, key: K, make: () => NoInfer<V>): V {
 
 function cacheOf({ order, nodes }: Snapshot): NodeCache {
   let cache = order.flatMap((name) => nodes.get(name)?.node ?? []).reduce(putNode, NO_NODES);
-  for (const { name, pods } of nodes.values()) for (const pod of pods) cache = placePod(cache, pod, name);
+  for (const { name, pods } of nodes.values())
+    for (const pod of pods) cache = placePod(cache, pod, name);
   return cache;
 }
 
@@ -202,7 +225,9 @@ export function* replicasOf(search: Search, first = ''): Work<Replicas> {
     const now = { ...search, pod, snapshot: withCache(snapshot, cache) };
     const ask = askerOf(now);
     // The order names no others.
-    const node = [...order.slice(at), ...order.slice(0, at)].find((name) => ask(cache.nodes.get(name) as NodeInfo) === null);
+    const node = [...order.slice(at), ...order.slice(0, at)].find(
+      (name) => ask(cache.nodes.get(name) as NodeInfo) === null,
+    );
     if (node === undefined) {
       const review = reviewOf(profile, pod, now.snapshot);
       const [remedy = null] = count === 0 ? [] : remediesFor(now, review);

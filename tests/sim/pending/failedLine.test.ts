@@ -1,0 +1,77 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { printBetween, sayLine, sayLineNotes } from '../../../src/components/scheduler/pending/answers';
+import { EXAMPLE_LINE } from '../../../src/components/scheduler/pending/exampleDump';
+import { type FailedLine, readLine, recognise } from '../../../src/components/scheduler/pending/failedLine';
+
+const read = (text: string) => readLine(text) as FailedLine;
+const gist = ({ fragments, tail }: FailedLine) => [...fragments, ...tail].map(({ count, id }) => `${count ?? ''}${id}`).join(' ');
+const funnel = (text: string) => read(text).funnel.map((one) => `${printBetween(one)} ${one.hurdle}`).join(', ');
+
+test('26 reasons for 25 nodes say how far the nodes came, and what eviction can mend', () => {
+  expect(funnel(EXAMPLE_LINE)).toBe('24 open, 17 taints, 9 labels, 2 room, 0 company');
+  expect(sayLine(read(EXAMPLE_LINE), 'en')[1]).toBe('9 are of the right kind, and 2 of these have room.');
+  expect(sayLineNotes(read(EXAMPLE_LINE), 'en').join('\n')).toMatch(/^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/);
+});
+
+test.each([
+  ['an event', `Events:\n  Warning  FailedScheduling  4s (x3 over 2m)  default-scheduler  ${EXAMPLE_LINE}\n  Normal  NotTriggerScaleUp  3s  cluster-autoscaler  pod didn't trigger scale-up: 1 Insufficient cpu`],
+  ['YAML', `    message: '${EXAMPLE_LINE.replaceAll("'", "''").replace(/(.{60,}?) /g, '$1\r\n      ')}'\n    reason: Unschedulable`],
+  ['JSON', `{"message":"${EXAMPLE_LINE.replaceAll("'", '\\u0027')}","reason":"Unschedulable"}`],
+  ['a mail', `> “${EXAMPLE_LINE.replaceAll("'", '’').replace(/(.{60,}?) /g, '$1\n> ')}”`],
+  ['1.26', `${EXAMPLE_LINE}.`],
+])('it is the same message in %s', (_, text) => {
+  expect(read(text)).toEqual(read(EXAMPLE_LINE));
+});
+
+test('a terminal may break it anywhere', () => {
+  const line = EXAMPLE_LINE.replace('memory', 'nvidia.com/gpu');
+  for (let width = 30; width < 130; width += 1)
+    expect(read(line.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')), `${width}`).toEqual(read(line));
+});
+
+test('cut off anywhere, it says so and invents nothing', () => {
+  const whole = read(EXAMPLE_LINE);
+  for (let end = 26; end < EXAMPLE_LINE.indexOf('. preemption'); end += 1) {
+    const line = read(`${EXAMPLE_LINE.slice(0, end)} ...`);
+    const known = line.fragments.filter(({ id }) => id !== 'cut');
+    expect([line.isCut, known.map(({ id }) => id)], `${end}`).toEqual([true, whole.fragments.slice(0, known.length).map(({ id }) => id)]);
+    for (const { hurdle, least, most } of line.funnel)
+      expect(whole.funnel.find((one) => one.hurdle === hurdle)?.most).toSatisfy((real) => least <= real && real <= most);
+  }
+});
+
+// biome-ignore format: one line for each, as people have met them (B1-01 to 06 first)
+test.each([
+  ["0/3 nodes are available: 2 node(s) didn't match pod topology spread constraints, 1 node(s) had taint {node_group: special}, that the pod didn't tolerate.", '2spread 1taint', '2 taints, 0 spread'],
+  ["0/3 nodes are available: 3 node(s) didn't match pod affinity/anti-affinity, 3 node(s) didn't satisfy existing pods anti-affinity rules.", '3company 3shunned', '0 company'],
+  ['0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod..', '1cpu 1noVictims', '0 room'],
+  ["0/5 nodes are available: 1 node(s) had volume node affinity conflict, 4 node(s) didn't match node selector", '1volumeElsewhere 4labels', '1 labels, 0 volumes'],
+  ["0/5 nodes are available: 2 Insufficient pods, 3 node(s) didn't match node selector.", '2pods 3labels', '3 room, 0 labels'],
+  ['0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found', 'unbound noDevices', '0 pod'],
+  ['0/3 nodes are available: 3 persistentvolumeclaim "a.b" not found. preemption: not eligible due to preemptionPolicy=Never.', '3noClaim never', '0 pod'],
+  ['running "VolumeBinding" filter plugin for pod "web": pod has unbound immediate PersistentVolumeClaims', 'unbound', ''],
+  ['0/2 nodes are available: 2 Insufficient nvidia.com/mig-1g.5gb. no new claims to deallocate, preemption: 0/2 nodes are available: 2 Too many pods.', '2resource noDevices 2pods', '0 room'],
+  ['0/9 nodes are available: 1 Insufficient cpu.', '1cpu', '0–8 room'],
+  ['no nodes available to schedule pods', 'noNodes', ''],
+])('%s', (text, ids, steps) => {
+  expect([gist(read(text)), funnel(text)]).toEqual([ids, steps]);
+});
+
+test('what is not known is kept as it stands; of several messages the last counts; other text is none', () => {
+  const line = read(`${EXAMPLE_LINE}\n0/3 nodes are available: 1 no card of v1.2, or too hot, 2 Too many pods.`);
+  expect(line).toMatchObject({ earlier: 1, fragments: [{ id: 'unknown', reason: 'no card of v1.2, or too hot' }, { id: 'pods' }] });
+  expect(readLine('Error: pods "web" not found')).toBeNull();
+});
+
+test('every message and every reason of the vectors is known', () => {
+  const text = ['scheduler', 'kubectl', 'controllers']
+    .map((area) => `tests/conformance/vectors/${area}`)
+    .flatMap((folder) => readdirSync(folder).filter((name) => name.endsWith('.json')).map((name) => readFileSync(`${folder}/${name}`, 'utf8')))
+    .join('\n');
+  const messages = [...new Set(text.match(/0\/\d+ nodes are available(?:[^"\\]|\\")*/g))];
+  const reasons = [...new Set(text.match(/(?<=")(?:node\(s\)|Insufficient) [^"]*/g))];
+  expect(Math.min(messages.length, reasons.length)).toBeGreaterThan(15);
+  expect(messages.filter((one) => /unknown|cut/.test(gist(read(one))) || (one.includes('preemption') && read(one).tail.length === 0))).toEqual([]);
+  expect(reasons.filter((one) => recognise(one).id === 'unknown')).toEqual([]);
+});
