@@ -1,6 +1,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import { keyOf } from '../../kube/api';
 import type { KubeObject, Node, Pod } from '../../kube/types';
+import type { ClusterWorld, Past } from '../contract';
 import { schedulerNameOf } from './configuration';
 import {
   filterFor,
@@ -9,12 +10,12 @@ import {
   giveUp,
   type Profile,
   preFilter,
-  prioritize,
-  tiedIn,
+  scoreNodes,
 } from './sim/algorithm';
-import { LISTED, NO_NODES, placePod, putNode, snapshotOf } from './sim/nodeCache';
+import { cacheOf, LISTED, snapshotOf } from './sim/nodeCache';
+import { profileFor } from './sim/plugins';
 import { requestsOf } from './sim/podRequests';
-import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
+import type { NodeInfo, NodeReview, Review, SchedulerState, Snapshot } from './types';
 
 /**
  * A search, done again for somebody who watches: by the scheduler's own functions, and with what it has no time for.
@@ -24,14 +25,16 @@ import type { NodeInfo, NodeReview, Review, Snapshot } from './types';
 export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review {
   const found = findFeasibleNodes(profile, pod, snapshot);
   const { feasible, refused } = found;
-  const scores = feasible.length > 1 ? prioritize(profile, pod, feasible, snapshot) : [];
-  const tied = feasible.length > 1 ? tiedIn(scores) : feasible;
+  const { scores, tied, ...failure } =
+    feasible.length > 1
+      ? scoreNodes(profile, pod, feasible, { snapshot, isWatched: true })
+      : { scores: [], tied: feasible };
   const given = feasible.length === 0 ? giveUp(profile, pod, snapshot, found) : null;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter !== undefined || plugin.filter !== undefined)
     .map((one) => {
       const before = preFilter([one], pod, snapshot);
-      const isSkipped = before.asked.length === 0;
+      const isSkipped = before.asked.length === 0 && before.refused === null;
       return { plugin: one.plugin.name, isSkipped, before, ask: filterFor([one], pod, snapshot) };
     });
   const asked = new Set([...feasible, ...found.refusals.map(({ node }) => node)]);
@@ -57,6 +60,7 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
     narrowedBy: found.narrowedBy,
     filters: filters.map(({ plugin, isSkipped }) => ({ plugin, isSkipped })),
     nodes,
+    ...failure,
     tied,
     node: tied.length === 1 ? (tied[0] ?? '') : '',
     preemption: given?.preemption ?? null,
@@ -68,17 +72,44 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
 export function snapshotFrom(objects: readonly KubeObject[]): Snapshot {
   const all = <O extends KubeObject>(kind: string) =>
     objects.filter((one): one is O => one.kind === kind);
-  let cache = all<Node>('Node').reduce(putNode, NO_NODES);
+  const placed = [];
   const nominated = [];
   for (const pod of all<Pod>('Pod')) {
     const { phase, nominatedNodeName } = pod.status ?? {};
     if (phase === 'Succeeded' || phase === 'Failed') continue;
-    if (pod.spec.nodeName) cache = placePod(cache, pod, pod.spec.nodeName);
+    if (pod.spec.nodeName) placed.push(pod);
     else if (nominatedNodeName) nominated.push({ pod, node: nominatedNodeName });
   }
   const informers = Object.entries(LISTED).map(([resource, { kind }]) => [
     resource,
-    { objects: all(kind).reduce((map, one) => map.with(keyOf(one), one), SortedMap.of()) },
+    { objects: SortedMap.of(all(kind).map((one) => [keyOf(one), one])) },
   ]);
-  return snapshotOf(cache, 0, nominated, Object.fromEntries(informers));
+  const cache = cacheOf(all<Node>('Node'), placed);
+  const owners = [...all('StatefulSet'), ...all('ReplicationController')];
+  return { ...snapshotOf(cache, 0, nominated, Object.fromEntries(informers)), owners };
+}
+
+export function schedulersIn({ entities }: ClusterWorld): SchedulerState[] {
+  const found: SchedulerState[] = [];
+  for (const [id, { state }] of entities)
+    if (id.startsWith('scheduler/')) found.push(state as SchedulerState); // only they are founded so
+  return found;
+}
+
+/** The scheduler whose search ends in `event`, just before that. */
+export function searcherAt(history: Past, event: number): SchedulerState | undefined {
+  const to = history.event(event)?.to;
+  return schedulersIn(history.worldAt(event)).find(({ name }) => to === `scheduler/${name}`);
+}
+
+/** The search that ended in `event`, on what it knew. */
+export function reviewAt(history: Past, event: number): Review | null {
+  const state = searcherAt(history, event);
+  if (state?.cycle == null) return null;
+  const { queued, snapshot } = state.cycle;
+  const drawn = history.event(event)?.notes.find(({ reason }) => reason === 'scheduled')?.data.node;
+  return {
+    ...reviewOf(profileFor(state, queued.pod), queued.pod, snapshot),
+    node: String(drawn ?? ''),
+  };
 }
