@@ -37,6 +37,7 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
   // Loaded for itself: the others need neither Vite nor a browser.
   frames: async () => (await import('./bench/frames')).benchFrames(),
   board: async (asked) => (await import('./bench/board')).benchBoard(asked),
+  dump: async (asked) => (await import('./bench/dump')).benchDump(asked),
   open: async (asked) => (await import('./bench/open')).benchOpen(asked),
 };
 

@@ -8,7 +8,12 @@ const sentence = (page: Page) => page.locator('.wp .home-say');
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
 /** Gives the page a text, and notes each value of its progress until an answer stands. `cancels`: at the first one. */
-async function give(page: Page, how: 'paste' | 'drop', text: string, cancels = false): Promise<number[]> {
+async function give(
+  page: Page,
+  how: 'paste' | 'drop',
+  text: string,
+  cancels = false,
+): Promise<number[]> {
   await expect(page.locator('.wp textarea')).toBeFocused();
   return page.evaluate(
     (given) =>
@@ -27,26 +32,37 @@ async function give(page: Page, how: 'paste' | 'drop', text: string, cancels = f
         if (given.how === 'paste') data.setData('text/plain', given.text);
         else data.items.add(new File([given.text], 'cluster.json'));
         const init = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data };
-        document.activeElement?.dispatchEvent(given.how === 'paste' ? new ClipboardEvent('paste', init) : new DragEvent('drop', init));
+        document.activeElement?.dispatchEvent(
+          given.how === 'paste' ? new ClipboardEvent('paste', init) : new DragEvent('drop', init),
+        );
       }),
     { how, text, cancels },
   );
 }
 
-test('from home to the example: each fragment names as many nodes as it counts', async ({ page }) => {
+test('from home to the example: each fragment names as many nodes as it counts', async ({
+  page,
+}) => {
   await open(page, '#/');
   await page.getByRole('link', { name: 'Why is my pod Pending?' }).click();
   await press(page, 'Open an example');
   await expect(sentence(page)).toContainText('On a-1 it lacks 300m CPU');
   const counts = await page
     .locator('.wp-fragment')
-    .evaluateAll((all) => all.map((one) => [Number.parseInt(one.textContent, 10), one.querySelectorAll('[data-node]').length]));
+    .evaluateAll((all) =>
+      all.map((one) => [
+        Number.parseInt(one.textContent, 10),
+        one.querySelectorAll('[data-node]').length,
+      ]),
+    );
   expect(counts).toEqual([1, 2, 2, 3, 4, 6, 8].map((count) => [count, count]));
   await page.locator('[data-node="a-2"]').first().press('Enter');
   await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveText(['a-2', 'a-2']);
   await expect(page.locator('[data-remedy="a-2"] h3')).toHaveCount(2);
   await expectAccessible(page);
-  expect(await page.evaluate(() => JSON.stringify([location.hash, localStorage, sessionStorage]))).toMatch(/^\["#\/why-pending",(?!.*search-2)/);
+  expect(
+    await page.evaluate(() => JSON.stringify([location.hash, localStorage, sessionStorage])),
+  ).toMatch(/^\["#\/why-pending",(?!.*search-2)/);
 });
 
 test('a message in the search leads to its explanation', async ({ page }) => {
@@ -58,7 +74,9 @@ test('a message in the search leads to its explanation', async ({ page }) => {
   await expectAccessible(page);
 });
 
-test('500 nodes and 5,000 pods load with progress, and are too many for a run', async ({ page }) => {
+test('500 nodes and 5,000 pods load with progress, and are too many for a run', async ({
+  page,
+}) => {
   await open(page, '#/why-pending');
   const progress = await give(page, 'drop', JSON.stringify(largeDump(500, true)));
   expect(progress.filter((value) => value > 0 && value < 1)).not.toEqual([]);
@@ -69,23 +87,35 @@ test('500 nodes and 5,000 pods load with progress, and are too many for a run', 
   await expect(page.getByRole('dialog')).toContainText('too large for a run: 500 nodes');
 });
 
-test('2 MB of YAML can be cancelled while it is read, and each broken document has its line', async ({ page }) => {
-  const lines = largeDump(44).items.flatMap((one, i) => ['---', ...yamlLines(one), ...(i % 40 === 20 ? ['broken: a: b'] : [])]);
+test('2 MB of YAML can be cancelled while it is read, and each broken document has its line', async ({
+  page,
+}) => {
+  const lines = largeDump(44).items.flatMap((one, i) => [
+    '---',
+    ...yamlLines(one),
+    ...(i % 40 === 20 ? ['broken: a: b'] : []),
+  ]);
   const text = lines.join('\n');
   expect(text.length).toBeGreaterThan(2_000_000);
   await open(page, '#/why-pending');
   await give(page, 'paste', text, true);
   // The page has drawn while the reading went on.
   expect((await give(page, 'paste', text)).length).toBeGreaterThan(1);
-  await expect(page.locator('.wp-problems li b')).toHaveText(lines.flatMap((line, i) => (line.startsWith('broken') ? `line ${i + 1}` : [])));
+  await expect(page.locator('.wp-problems li b')).toHaveText(
+    lines.flatMap((line, i) => (line.startsWith('broken') ? `line ${i + 1}` : [])),
+  );
   await expect(sentence(page)).toContainText('none of 43 nodes');
 });
 
-test('a dump that is opened at home becomes a run when its owner agrees, and is still there afterwards', async ({ page }) => {
+test('a dump that is opened at home becomes a run when its owner agrees, and is still there afterwards', async ({
+  page,
+}) => {
   await open(page, '#/');
   await press(page, 'I have a file');
   const buffer = Buffer.from(JSON.stringify(largeDump(1, true)));
-  await page.locator('input[type="file"]').setInputFiles({ name: 'small.json', mimeType: 'application/json', buffer });
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'small.json', mimeType: 'application/json', buffer });
   await press(page, 'Try it in Explore');
   await press(page, 'Open the run');
   await expect(page).toHaveTitle(/A node for big-0/);

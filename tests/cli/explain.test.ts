@@ -26,13 +26,24 @@ test.each([
   ['--json', '', 2, 'these wait: shop/search-2'],
   ['search-2 --cluster nowhere.yaml', '', 2, 'nowhere.yaml'],
 ])('explain %s (%#)', async (args, more, status, words) => {
-  expect(await explain([...args.split(' '), '--cluster', '-'], exampleDump() + more)).toEqual({ status, said: expect.stringContaining(words) });
+  expect(await explain([...args.split(' '), '--cluster', '-'], exampleDump() + more)).toEqual({
+    status,
+    said: expect.stringContaining(words),
+  });
 });
 
 test('as JSON every node has its changes', async () => {
-  const found = JSON.parse((await explain(['search-2', '--cluster', '-', '--json'], exampleDump())).said);
-  expect(found).toMatchObject({ state: 'unschedulable', message: EXAMPLE_LINE, remedies: { length: 25 } });
-  expect(found.changes[found.remedies[0].changes[0]].edits).toMatchObject([{ key: 'shop/search-2', to: '3700m' }]);
+  const found = JSON.parse(
+    (await explain(['search-2', '--cluster', '-', '--json'], exampleDump())).said,
+  );
+  expect(found).toMatchObject({
+    state: 'unschedulable',
+    message: EXAMPLE_LINE,
+    remedies: { length: 25 },
+  });
+  expect(found.changes[found.remedies[0].changes[0]].edits).toMatchObject([
+    { key: 'shop/search-2', to: '3700m' },
+  ]);
 });
 
 test.each([
@@ -40,5 +51,8 @@ test.each([
   ['0/1 nodes are available: 1 too hot.', 3, '1 too hot'],
   ['web', 2, 'add --cluster'],
 ])('explain the message %s', async (text, status, words) => {
-  expect(await explain([text], EXAMPLE_LINE)).toEqual({ status, said: expect.stringContaining(words) });
+  expect(await explain([text], EXAMPLE_LINE)).toEqual({
+    status,
+    said: expect.stringContaining(words),
+  });
 });

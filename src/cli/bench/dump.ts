@@ -45,7 +45,11 @@ export function benchDump({ dist }: { readonly dist?: string }): Promise<Figures
         await page.getByRole('searchbox').fill(pod);
         figures[`board of ${pod}, ms`] = Math.round(await page.evaluate<number>(choosing(pod)));
       }
-      return { ...figures, 'target for a board, ms': TARGET_MILLIS, 'load of the machine': rounded(loadavg()[0] ?? 0) };
+      return {
+        ...figures,
+        'target for a board, ms': TARGET_MILLIS,
+        'load of the machine': rounded(loadavg()[0] ?? 0),
+      };
     },
     dist === undefined ? {} : { dist },
   ).finally(() => rmSync(folder, { recursive: true }));

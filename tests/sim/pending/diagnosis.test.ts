@@ -2,7 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { specCauses } from '../../../src/components/apiserver/kinds/podRules';
 import { sayChange, sayRemedy } from '../../../src/components/scheduler/pending/answers';
-import { type Diagnosis, diagnose, releaseIn, searchFor } from '../../../src/components/scheduler/pending/diagnosis';
+import {
+  type Diagnosis,
+  diagnose,
+  releaseIn,
+  searchFor,
+} from '../../../src/components/scheduler/pending/diagnosis';
 import { type Dump, finished } from '../../../src/components/scheduler/pending/dump';
 import { POD_COMES, scenarioOf } from '../../../src/components/scheduler/pending/dumpScenario';
 import { applied, kubectl } from '../../../src/components/scheduler/pending/edits';
@@ -15,8 +20,10 @@ import { ask, dumpOf, node, pod, podIn, read } from './dumps';
 
 const HOST = 'kubernetes.io/hostname';
 const own = { topologyKey: HOST, labelSelector: { matchLabels: { app: 'web' } } };
-const rows = ({ remedies }: Diagnosis) => remedies.map((row) => `${row.map((one) => one.node)}: ${row[0] && sayRemedy(row[0], 'en')}`);
-const notes = ({ remedies }: Diagnosis) => remedies[0]?.[0]?.changes.map((one) => sayChange(one, 'en')[1]).join();
+const rows = ({ remedies }: Diagnosis) =>
+  remedies.map((row) => `${row.map((one) => one.node)}: ${row[0] && sayRemedy(row[0], 'en')}`);
+const notes = ({ remedies }: Diagnosis) =>
+  remedies[0]?.[0]?.changes.map((one) => sayChange(one, 'en')[1]).join();
 
 function reviewIn(dump: Dump, name: string) {
   const { profile, pod, snapshot } = searchFor(dump, podIn(dump, name));
@@ -31,7 +38,16 @@ function mended(objects: readonly unknown[], name = 'web'): Diagnosis {
   expect(found.remedies.flat().length + found.feasible.length).toBe(found.review.nodes.length);
   for (const { node, changes, instead } of found.remedies.flat())
     for (const way of instead.length > 0 ? [changes, instead] : [changes]) {
-      const after = reviewIn({ ...dump, objects: applied(dump.objects, way.flatMap(({ edits }) => edits)) }, name);
+      const after = reviewIn(
+        {
+          ...dump,
+          objects: applied(
+            dump.objects,
+            way.flatMap(({ edits }) => edits),
+          ),
+        },
+        name,
+      );
       expect(after.nodes.find((one) => one.name === node)?.refusals).toEqual([]);
       expect(specCauses(after.pod.spec, 'spec')).toEqual([]);
     }
@@ -41,12 +57,29 @@ function mended(objects: readonly unknown[], name = 'web'): Diagnosis {
 const storage = { accessModes: ['ReadWriteOnce'], storageClassName: '' };
 const pinned = [
   ...[1, 2, 3, 4, 5].map((i) => node(`node${i}`, {}, i === 2 ? { app: 'db' } : {})),
-  pod('web', '1', { nodeSelector: { app: 'db' }, volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }] }),
-  { kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: { ...storage, volumeName: 'pv', resources: { requests: { storage: '1Gi' } } } },
+  pod('web', '1', {
+    nodeSelector: { app: 'db' },
+    volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }],
+  }),
+  {
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'data' },
+    spec: { ...storage, volumeName: 'pv', resources: { requests: { storage: '1Gi' } } },
+  },
   {
     kind: 'PersistentVolume',
     metadata: { name: 'pv' },
-    spec: { ...storage, capacity: { storage: '1Gi' }, nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: HOST, operator: 'In', values: ['node4'] }] }] } } },
+    spec: {
+      ...storage,
+      capacity: { storage: '1Gi' },
+      nodeAffinity: {
+        required: {
+          nodeSelectorTerms: [
+            { matchExpressions: [{ key: HOST, operator: 'In', values: ['node4'] }] },
+          ],
+        },
+      },
+    },
   },
 ];
 
@@ -54,7 +87,10 @@ describe('the smallest change', () => {
   test('applied, makes its node feasible', () => {
     fc.assert(
       fc.property(schedulerWorlds, ({ nodes, pods: [first, ...others] }) => {
-        const placed = others.map((one, i) => ({ ...one, spec: { ...one.spec, nodeName: `n${i % nodes.length}` } }));
+        const placed = others.map((one, i) => ({
+          ...one,
+          spec: { ...one.spec, nodeName: `n${i % nodes.length}` },
+        }));
         mended([...nodes, first, ...placed], first?.metadata.name);
       }),
     );
@@ -63,38 +99,69 @@ describe('the smallest change', () => {
   test('is ordered by number, then pod before cluster, then amount', () => {
     const found = mended(JSON.parse(exampleDump()).items, 'search-2');
     expect(found.message).toBe(EXAMPLE_LINE);
-    expect(found.remedies.map(([first]) => first?.node).join(' ')).toBe('a-1 a-3 c-3 a-4 a-5 b-1 gpu-1 c-6 a-2 cp-1');
+    expect(found.remedies.map(([first]) => first?.node).join(' ')).toBe(
+      'a-1 a-3 c-3 a-4 a-5 b-1 gpu-1 c-6 a-2 cp-1',
+    );
   });
 
   test('B1-01: two of six replicas fit, until the spread honours taints', () => {
-    const nodes = [node('n1'), node('n2'), node('n3', { taints: [{ key: 'node_group', value: 'special', effect: 'NoSchedule' }] })];
-    const spread = { topologySpreadConstraints: [{ ...own, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }] };
+    const nodes = [
+      node('n1'),
+      node('n2'),
+      node('n3', { taints: [{ key: 'node_group', value: 'special', effect: 'NoSchedule' }] }),
+    ];
+    const spread = {
+      topologySpreadConstraints: [{ ...own, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }],
+    };
     const running = ['n1', 'n2'].map((nodeName) => pod(nodeName, '1', { nodeName }));
-    expect(rows(mended([...nodes, ...running, pod('web', '1', spread)]))).toEqual(['n1,n2: set nodeTaintsPolicy: Honor', 'n3: tolerate node_group=special']);
+    expect(rows(mended([...nodes, ...running, pod('web', '1', spread)]))).toEqual([
+      'n1,n2: set nodeTaintsPolicy: Honor',
+      'n3: tolerate node_group=special',
+    ]);
     const dump = dumpOf([...nodes, web(6, 'nginx', spread)]);
     expect(finished(replicasOf(searchFor(dump, podIn(dump, 'deploy/web'))))).toMatchObject({
       count: 2,
-      next: { message: expect.stringContaining('2 node(s) didn'), remedy: { changes: [{ type: 'honor' }] } },
+      next: {
+        message: expect.stringContaining('2 node(s) didn'),
+        remedy: { changes: [{ type: 'honor' }] },
+      },
     });
   });
 
   test('B1-02: a rollout that avoids itself is told of maxUnavailable', () => {
     const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [own] } };
-    const next = { ...pod('web', '1', { affinity }), metadata: { name: 'web', labels: { app: 'web', 'pod-template-hash': '2' } } };
-    expect(notes(mended([node('n1'), pod('old', '1', { affinity, nodeName: 'n1' }), next]))).toContain('maxUnavailable: 1');
+    const next = {
+      ...pod('web', '1', { affinity }),
+      metadata: { name: 'web', labels: { app: 'web', 'pod-template-hash': '2' } },
+    };
+    expect(
+      notes(mended([node('n1'), pod('old', '1', { affinity, nodeName: 'n1' }), next])),
+    ).toContain('maxUnavailable: 1');
   });
 
   test('B1-03: requests count, and those of ended pods do not', () => {
-    const others = [pod('a', '3880m', { nodeName: 'n1' }), pod('b', '1', { nodeName: 'n1' }, { phase: 'Succeeded' })];
-    expect(notes(mended([node('n1'), ...others, pod('web', '1')]))).toContain('4000m − 3880m = 120m < 1000m');
+    const others = [
+      pod('a', '3880m', { nodeName: 'n1' }),
+      pod('b', '1', { nodeName: 'n1' }, { phase: 'Succeeded' }),
+    ];
+    expect(notes(mended([node('n1'), ...others, pod('web', '1')]))).toContain(
+      '4000m − 3880m = 120m < 1000m',
+    );
   });
 
   test("B1-06: the label belongs on the volume's node", () => {
-    expect(rows(mended(pinned)).slice(0, 2)).toEqual(['node4: label the node app=db', 'node2: run without the volume data']);
+    expect(rows(mended(pinned)).slice(0, 2)).toEqual([
+      'node4: label the node app=db',
+      'node2: run without the volume data',
+    ]);
   });
 
   test('cuts no container more than it must', () => {
-    const asking = (name: string, cpu: number) => ({ name, image: 'a', resources: { requests: { cpu } } });
+    const asking = (name: string, cpu: number) => ({
+      name,
+      image: 'a',
+      resources: { requests: { cpu } },
+    });
     const spec = { containers: [asking('a', 4), asking('b', 1)], initContainers: [asking('c', 6)] };
     const [change] = mended([node('n1'), pod('web', '1', spec)]).remedies[0]?.[0]?.changes ?? [];
     expect(change?.edits.map(({ from, to }) => `${from}→${to}`)).toEqual(['4→3', '6→4']);
@@ -102,10 +169,27 @@ describe('the smallest change', () => {
 
   test('widens the nearest term, and tolerates no dead node', () => {
     const matchExpressions = [{ key: 'disk', operator: 'In', values: ['ssd'] }];
-    const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } } };
-    const taints = ['NoSchedule', 'NoExecute'].map((effect) => ({ key: 'node.kubernetes.io/unreachable', effect }));
-    const nodes = [node('n1', {}, { disk: 'hdd' }), node('n2'), node('n3', { taints }, { disk: 'ssd' })];
-    expect(rows(mended([...nodes, pod('web', '1', { affinity })]))).toEqual(['n1: accept disk=hdd too', 'n2: do without disk In ssd', 'n3: mend the node (unreachable)']);
+    const affinity = {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: {
+          nodeSelectorTerms: [{ matchExpressions }],
+        },
+      },
+    };
+    const taints = ['NoSchedule', 'NoExecute'].map((effect) => ({
+      key: 'node.kubernetes.io/unreachable',
+      effect,
+    }));
+    const nodes = [
+      node('n1', {}, { disk: 'hdd' }),
+      node('n2'),
+      node('n3', { taints }, { disk: 'ssd' }),
+    ];
+    expect(rows(mended([...nodes, pod('web', '1', { affinity })]))).toEqual([
+      'n1: accept disk=hdd too',
+      'n2: do without disk In ssd',
+      'n3: mend the node (unreachable)',
+    ]);
   });
 
   test('lets no name run in a shell', () => {
@@ -116,31 +200,71 @@ describe('the smallest change', () => {
 describe('a pod of a dump', () => {
   const full = pod('low', '4', { nodeName: 'n1' });
   const mine = { schedulerName: 'mine' };
-  const lenient = { kind: 'KubeSchedulerConfiguration', clientConnection: {}, profiles: [{ ...mine, plugins: { multiPoint: { disabled: [{ name: 'NodeResourcesFit' }] } } }] };
-  const pulling = { phase: 'Pending', containerStatuses: [{ state: { waiting: { reason: 'ImagePullBackOff' } } }] };
+  const lenient = {
+    kind: 'KubeSchedulerConfiguration',
+    clientConnection: {},
+    profiles: [{ ...mine, plugins: { multiPoint: { disabled: [{ name: 'NodeResourcesFit' }] } } }],
+  };
+  const pulling = {
+    phase: 'Pending',
+    containerStatuses: [{ state: { waiting: { reason: 'ImagePullBackOff' } } }],
+  };
   test.each([
     [{ state: 'gated', detail: 'a' }, [pod('web', '1', { schedulingGates: [{ name: 'a' }] })]],
     [{ state: 'noScheduler', gaps: ['rules'] }, [pod('web', '1', mine)]],
-    [{ state: 'otherScheduler' }, [pod('web', '1', mine), pod('a', '1', { ...mine, nodeName: 'n1' })]],
+    [
+      { state: 'otherScheduler' },
+      [pod('web', '1', mine), pod('a', '1', { ...mine, nodeName: 'n1' })],
+    ],
     [{ state: 'fits', node: 'n1', gaps: [] }, [pod('web', '9', mine), lenient]],
-    [{ state: 'preempts', gaps: ['budgets'] }, [full, pod('web', '1', { priorityClassName: 'high' }), { kind: 'PriorityClass', metadata: { name: 'high' }, value: 9 }]],
-    [{ state: 'nominated', node: 'n1' }, [full, pod('web', '1', { priority: 9 }, { nominatedNodeName: 'n1' })]],
-    [{ state: 'starting', detail: 'ImagePullBackOff' }, [pod('web', '1', { nodeName: 'n1' }, pulling)]],
+    [
+      { state: 'preempts', gaps: ['budgets'] },
+      [
+        full,
+        pod('web', '1', { priorityClassName: 'high' }),
+        { kind: 'PriorityClass', metadata: { name: 'high' }, value: 9 },
+      ],
+    ],
+    [
+      { state: 'nominated', node: 'n1' },
+      [full, pod('web', '1', { priority: 9 }, { nominatedNodeName: 'n1' })],
+    ],
+    [
+      { state: 'starting', detail: 'ImagePullBackOff' },
+      [pod('web', '1', { nodeName: 'n1' }, pulling)],
+    ],
     [{ state: 'placed', feasible: ['n1'] }, [pod('web', '4', { nodeName: 'n1' })]],
   ])('is %o', (expected, objects) => {
     expect(ask([node('n1'), ...objects])).toMatchObject(expected);
   });
 
   test('is compared with its own condition', () => {
-    const status = { conditions: [{ type: 'PodScheduled', status: 'False', message: '0/1 nodes are available: 1 Insufficient cpu.' }] };
-    expect(['9', '1'].map((cpu) => ask([node('n1'), pod('web', cpu, {}, status)]).recorded?.differs)).toEqual(['inWords', 'yes']);
+    const status = {
+      conditions: [
+        {
+          type: 'PodScheduled',
+          status: 'False',
+          message: '0/1 nodes are available: 1 Insufficient cpu.',
+        },
+      ],
+    };
+    expect(
+      ['9', '1'].map((cpu) => ask([node('n1'), pod('web', cpu, {}, status)]).recorded?.differs),
+    ).toEqual(['inWords', 'yes']);
     expect(ask([pod('web', '1', {}, status)])).toMatchObject({ state: 'noNodes', message: '' });
   });
 
   test('misses no claim and no volume of a kind that was not dumped', () => {
-    for (const end of [-1, -2]) expect(ask(pinned.slice(0, end))).toMatchObject({ state: 'fits', gaps: ['volumes'], isCertain: false });
+    for (const end of [-1, -2])
+      expect(ask(pinned.slice(0, end))).toMatchObject({
+        state: 'fits',
+        gaps: ['volumes'],
+        isCertain: false,
+      });
     const other = { kind: 'PersistentVolumeClaim', metadata: { name: 'other' } };
-    expect(ask([...pinned.slice(0, -2), other]).message).toContain('persistentvolumeclaim "data" not found');
+    expect(ask([...pinned.slice(0, -2), other]).message).toContain(
+      'persistentvolumeclaim "data" not found',
+    );
   });
 });
 
@@ -150,14 +274,19 @@ describe('the whole simulation decides what was explained', () => {
     const runnable = scenarioOf(dump, podIn(dump, name), releaseIn(dump));
     if (!('document' in runnable)) throw new Error('too large');
     const cluster = new KubeCluster({ ...runnable.document, ready: POD_COMES + 1 });
-    const said = cluster.events.flatMap((event) => event.notes).find(({ reason }) => reason === 'scheduled' || reason === 'unschedulable');
+    const said = cluster.events
+      .flatMap((event) => event.notes)
+      .find(({ reason }) => reason === 'scheduled' || reason === 'unschedulable');
     if (message === '') expect(review.tied).toContain(said?.data.node);
     else expect(said?.data.message).toBe(message);
   }
 
   /** No kubelet takes more than it has; images and the counts of budgets are the run's own. */
   function settled({ nodes, pods: [first, ...others] }: SchedulerWorld): Dump {
-    const objects: unknown[] = nodes.map((one) => ({ ...one, status: { ...one.status, images: [] } }));
+    const objects: unknown[] = nodes.map((one) => ({
+      ...one,
+      status: { ...one.status, images: [] },
+    }));
     for (const one of others.slice(0, 10)) {
       const [nodeName] = reviewIn(dumpOf([...objects, one]), one.metadata.name).tied;
       if (nodeName) objects.push({ ...one, spec: { ...one.spec, nodeName } });
@@ -167,21 +296,38 @@ describe('the whole simulation decides what was explained', () => {
 
   const isFull = process.env.ORRERY_FULL === '1';
   test('in random worlds', () => {
-    const property = fc.property(schedulerWorlds, (world) => expectSame(settled(world), world.pods[0]?.metadata.name ?? ''));
+    const property = fc.property(schedulerWorlds, (world) =>
+      expectSame(settled(world), world.pods[0]?.metadata.name ?? ''),
+    );
     fc.assert(property, { numRuns: isFull ? 100 : 4, endOnFailure: true });
   });
 
   test('with volumes, devices, long names and a node that is down', () => {
-    const down = node('ip-10-0-0-1.ec2.internal', { taints: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' }] });
+    const down = node('ip-10-0-0-1.ec2.internal', {
+      taints: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' }],
+    });
     expectSame(dumpOf([down, ...pinned]), 'web');
     if (isFull) expectSame(read(exampleDump()), 'search-2');
     const limits = { 'nvidia.com/gpu': 1 };
-    expectSame(dumpOf([{ ...node('n1'), status: { capacity: limits } }, pod('web', '', { containers: [{ name: 'c', resources: { limits } }] })]), 'web');
+    expectSame(
+      dumpOf([
+        { ...node('n1'), status: { capacity: limits } },
+        pod('web', '', { containers: [{ name: 'c', resources: { limits } }] }),
+      ]),
+      'web',
+    );
   });
 
   test('and gets no secret', () => {
-    const containers = [{ name: 'c', image: 'hush', args: ['hush'], env: [{ name: 'A', value: 'hush' }] }];
-    const dump = dumpOf([node('n1'), { ...pod('web', '', { containers }), metadata: { name: 'web', annotations: { a: 'hush' } } }]);
-    expect(JSON.stringify(scenarioOf(dump, podIn(dump, 'web'), releaseIn(dump)))).not.toContain('hush');
+    const containers = [
+      { name: 'c', image: 'hush', args: ['hush'], env: [{ name: 'A', value: 'hush' }] },
+    ];
+    const dump = dumpOf([
+      node('n1'),
+      { ...pod('web', '', { containers }), metadata: { name: 'web', annotations: { a: 'hush' } } },
+    ]);
+    expect(JSON.stringify(scenarioOf(dump, podIn(dump, 'web'), releaseIn(dump)))).not.toContain(
+      'hush',
+    );
   });
 });

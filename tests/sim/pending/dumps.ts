@@ -12,10 +12,22 @@ export function ask(objects: readonly unknown[], name = 'web') {
 }
 
 export function node(name: string, spec = {}, labels = {}) {
-  return { apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, spec, status: { capacity: { cpu: 4, memory: '8Gi' } } };
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name, labels },
+    spec,
+    status: { capacity: { cpu: 4, memory: '8Gi' } },
+  };
 }
 
 export function pod(name: string, cpu: string, spec = {}, status = {}) {
   const containers = [{ name: 'c', image: 'nginx', resources: { limits: { cpu } } }];
-  return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: 'web' } }, spec: { containers, ...spec }, status };
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { app: 'web' } },
+    spec: { containers, ...spec },
+    status,
+  };
 }

@@ -1,22 +1,44 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { printBetween, sayLine, sayLineNotes } from '../../../src/components/scheduler/pending/answers';
+import {
+  printBetween,
+  sayLine,
+  sayLineNotes,
+} from '../../../src/components/scheduler/pending/answers';
 import { EXAMPLE_LINE } from '../../../src/components/scheduler/pending/exampleDump';
-import { type FailedLine, readLine, recognise } from '../../../src/components/scheduler/pending/failedLine';
+import {
+  type FailedLine,
+  readLine,
+  recognise,
+} from '../../../src/components/scheduler/pending/failedLine';
 
 const read = (text: string) => readLine(text) as FailedLine;
-const gist = ({ fragments, tail }: FailedLine) => [...fragments, ...tail].map(({ count, id }) => `${count ?? ''}${id}`).join(' ');
-const funnel = (text: string) => read(text).funnel.map((one) => `${printBetween(one)} ${one.hurdle}`).join(', ');
+const gist = ({ fragments, tail }: FailedLine) =>
+  [...fragments, ...tail].map(({ count, id }) => `${count ?? ''}${id}`).join(' ');
+const funnel = (text: string) =>
+  read(text)
+    .funnel.map((one) => `${printBetween(one)} ${one.hurdle}`)
+    .join(', ');
 
 test('26 reasons for 25 nodes say how far the nodes came, and what eviction can mend', () => {
   expect(funnel(EXAMPLE_LINE)).toBe('24 open, 17 taints, 9 labels, 2 room, 0 company');
-  expect(sayLine(read(EXAMPLE_LINE), 'en')[1]).toBe('9 are of the right kind, and 2 of these have room.');
-  expect(sayLineNotes(read(EXAMPLE_LINE), 'en').join('\n')).toMatch(/^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/);
+  expect(sayLine(read(EXAMPLE_LINE), 'en')[1]).toBe(
+    '9 are of the right kind, and 2 of these have room.',
+  );
+  expect(sayLineNotes(read(EXAMPLE_LINE), 'en').join('\n')).toMatch(
+    /^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/,
+  );
 });
 
 test.each([
-  ['an event', `Events:\n  Warning  FailedScheduling  4s (x3 over 2m)  default-scheduler  ${EXAMPLE_LINE}\n  Normal  NotTriggerScaleUp  3s  cluster-autoscaler  pod didn't trigger scale-up: 1 Insufficient cpu`],
-  ['YAML', `    message: '${EXAMPLE_LINE.replaceAll("'", "''").replace(/(.{60,}?) /g, '$1\r\n      ')}'\n    reason: Unschedulable`],
+  [
+    'an event',
+    `Events:\n  Warning  FailedScheduling  4s (x3 over 2m)  default-scheduler  ${EXAMPLE_LINE}\n  Normal  NotTriggerScaleUp  3s  cluster-autoscaler  pod didn't trigger scale-up: 1 Insufficient cpu`,
+  ],
+  [
+    'YAML',
+    `    message: '${EXAMPLE_LINE.replaceAll("'", "''").replace(/(.{60,}?) /g, '$1\r\n      ')}'\n    reason: Unschedulable`,
+  ],
   ['JSON', `{"message":"${EXAMPLE_LINE.replaceAll("'", '\\u0027')}","reason":"Unschedulable"}`],
   ['a mail', `> “${EXAMPLE_LINE.replaceAll("'", '’').replace(/(.{60,}?) /g, '$1\n> ')}”`],
   ['1.26', `${EXAMPLE_LINE}.`],
@@ -27,7 +49,9 @@ test.each([
 test('a terminal may break it anywhere', () => {
   const line = EXAMPLE_LINE.replace('memory', 'nvidia.com/gpu');
   for (let width = 30; width < 130; width += 1)
-    expect(read(line.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')), `${width}`).toEqual(read(line));
+    expect(read(line.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')), `${width}`).toEqual(
+      read(line),
+    );
 });
 
 test('cut off anywhere, it says so and invents nothing', () => {
@@ -35,9 +59,14 @@ test('cut off anywhere, it says so and invents nothing', () => {
   for (let end = 26; end < EXAMPLE_LINE.indexOf('. preemption'); end += 1) {
     const line = read(`${EXAMPLE_LINE.slice(0, end)} ...`);
     const known = line.fragments.filter(({ id }) => id !== 'cut');
-    expect([line.isCut, known.map(({ id }) => id)], `${end}`).toEqual([true, whole.fragments.slice(0, known.length).map(({ id }) => id)]);
+    expect([line.isCut, known.map(({ id }) => id)], `${end}`).toEqual([
+      true,
+      whole.fragments.slice(0, known.length).map(({ id }) => id),
+    ]);
     for (const { hurdle, least, most } of line.funnel)
-      expect(whole.funnel.find((one) => one.hurdle === hurdle)?.most).toSatisfy((real) => least <= real && real <= most);
+      expect(whole.funnel.find((one) => one.hurdle === hurdle)?.most).toSatisfy(
+        (real) => least <= real && real <= most,
+      );
   }
 });
 
@@ -59,19 +88,34 @@ test.each([
 });
 
 test('what is not known is kept as it stands; of several messages the last counts; other text is none', () => {
-  const line = read(`${EXAMPLE_LINE}\n0/3 nodes are available: 1 no card of v1.2, or too hot, 2 Too many pods.`);
-  expect(line).toMatchObject({ earlier: 1, fragments: [{ id: 'unknown', reason: 'no card of v1.2, or too hot' }, { id: 'pods' }] });
+  const line = read(
+    `${EXAMPLE_LINE}\n0/3 nodes are available: 1 no card of v1.2, or too hot, 2 Too many pods.`,
+  );
+  expect(line).toMatchObject({
+    earlier: 1,
+    fragments: [{ id: 'unknown', reason: 'no card of v1.2, or too hot' }, { id: 'pods' }],
+  });
   expect(readLine('Error: pods "web" not found')).toBeNull();
 });
 
 test('every message and every reason of the vectors is known', () => {
   const text = ['scheduler', 'kubectl', 'controllers']
     .map((area) => `tests/conformance/vectors/${area}`)
-    .flatMap((folder) => readdirSync(folder).filter((name) => name.endsWith('.json')).map((name) => readFileSync(`${folder}/${name}`, 'utf8')))
+    .flatMap((folder) =>
+      readdirSync(folder)
+        .filter((name) => name.endsWith('.json'))
+        .map((name) => readFileSync(`${folder}/${name}`, 'utf8')),
+    )
     .join('\n');
   const messages = [...new Set(text.match(/0\/\d+ nodes are available(?:[^"\\]|\\")*/g))];
   const reasons = [...new Set(text.match(/(?<=")(?:node\(s\)|Insufficient) [^"]*/g))];
   expect(Math.min(messages.length, reasons.length)).toBeGreaterThan(15);
-  expect(messages.filter((one) => /unknown|cut/.test(gist(read(one))) || (one.includes('preemption') && read(one).tail.length === 0))).toEqual([]);
+  expect(
+    messages.filter(
+      (one) =>
+        /unknown|cut/.test(gist(read(one))) ||
+        (one.includes('preemption') && read(one).tail.length === 0),
+    ),
+  ).toEqual([]);
   expect(reasons.filter((one) => recognise(one).id === 'unknown')).toEqual([]);
 });

@@ -1,13 +1,23 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { largeDump } from '../../../src/cli/bench/largeDump';
-import { diagnose, listPods, podsIn, releaseIn } from '../../../src/components/scheduler/pending/diagnosis';
+import {
+  diagnose,
+  listPods,
+  podsIn,
+  releaseIn,
+} from '../../../src/components/scheduler/pending/diagnosis';
 import { scenarioOf } from '../../../src/components/scheduler/pending/dumpScenario';
 import { textOfBytes, yamlLines } from '../../../src/components/scheduler/pending/dumpText';
 import { dumpOf, node, pod, read } from './dumps';
 
 const all = [node('n1'), pod('a', '1'), pod('b', '2'), pod('c', '3')];
-const list = (items: readonly object[]) => ({ apiVersion: 'v1', items, kind: 'List', metadata: {} });
+const list = (items: readonly object[]) => ({
+  apiVersion: 'v1',
+  items,
+  kind: 'List',
+  metadata: {},
+});
 const yaml = (value: unknown) => `${yamlLines(value).join('\n')}\n`;
 const json = (value: unknown) => JSON.stringify(value, null, 4);
 const halves = [list(all.slice(0, 1)), list(all.slice(1))];
@@ -20,13 +30,37 @@ test.each([
   ['JSON appended', halves.map(json).join('')],
   ['JSON without indentation', json(list(all)).replace(/^ +/gm, '')],
   ['lines of JSON', all.map((one) => JSON.stringify(one)).join('\n')],
-  ['a session', `[me@box ~]$ kubectl get no -o yaml\n${yaml(halves[0])}PS C:\\> k get po -o json\n${json(halves[1])}\nme@box:~$ `],
+  [
+    'a session',
+    `[me@box ~]$ kubectl get no -o yaml\n${yaml(halves[0])}PS C:\\> k get po -o json\n${json(halves[1])}\nme@box:~$ `,
+  ],
   ['a chat', `\`\`\`yaml\n${yaml(list(all))}\`\`\``.replace(/^/gm, '    ')],
   ['UTF-16', textOfBytes(utf16)],
   ['UTF-16, big end first, unmarked', textOfBytes(Buffer.from(utf16.subarray(2)).swap16())],
-  ["the API's list", json(all[0]) + json({ kind: 'PodList', metadata: {}, items: all.slice(1).map(({ kind: _, ...rest }) => rest) })],
-  ['managed fields', yaml(list(all.map((one) => ({ ...one, metadata: { ...one.metadata, managedFields: [{ fieldsV1: { 'k:{"a":1}': {} } }] } }))))],
-  ['anchors', yaml(list(all)).replace('app: web', 'app: &app web').replace('app: web', 'app: *app')],
+  [
+    "the API's list",
+    json(all[0]) +
+      json({
+        kind: 'PodList',
+        metadata: {},
+        items: all.slice(1).map(({ kind: _, ...rest }) => rest),
+      }),
+  ],
+  [
+    'managed fields',
+    yaml(
+      list(
+        all.map((one) => ({
+          ...one,
+          metadata: { ...one.metadata, managedFields: [{ fieldsV1: { 'k:{"a":1}': {} } }] },
+        })),
+      ),
+    ),
+  ],
+  [
+    'anchors',
+    yaml(list(all)).replace('app: web', 'app: &app web').replace('app: web', 'app: *app'),
+  ],
 ])('the same cluster is read from %s', (_, text) => {
   const { objects, problems } = read(text);
   expect(problems).toEqual([]);
@@ -42,7 +76,9 @@ test.each([
   ['compact JSON', JSON.stringify(list(all)), '"b",', '"b {'],
 ])('what is broken in %s is told with its line, and the rest is used', (_, text, right, wrong) => {
   const dump = read(text.replace(right, wrong));
-  expect(dump.problems.map(({ line }) => line)).toEqual([text.slice(0, text.indexOf(right)).split('\n').length]);
+  expect(dump.problems.map(({ line }) => line)).toEqual([
+    text.slice(0, text.indexOf(right)).split('\n').length,
+  ]);
   expect(podsIn(dump).map(({ metadata }) => metadata.name)).toEqual(['a', 'c']);
 });
 
@@ -55,21 +91,40 @@ test.each([
   ['kind: List\nitems: &a [*a]', 'aliases'],
   ['kind: KubeSchedulerConfiguration\nprofiles: 3', 'profiles'],
 ])('what is amiss is said (%#)', (text, words) => {
-  expect(read(text).problems.map(({ message }) => message)).toEqual([expect.stringContaining(words)]);
+  expect(read(text).problems.map(({ message }) => message)).toEqual([
+    expect.stringContaining(words),
+  ]);
 });
 
 test('the release is that of the newest kubelet', () => {
-  const nodes = ['v1.29.3-eks-1', 'v1.30.2+k3s1', 'fake'].map((kubeletVersion) => ({ ...node(kubeletVersion), status: { nodeInfo: { kubeletVersion } } }));
+  const nodes = ['v1.29.3-eks-1', 'v1.30.2+k3s1', 'fake'].map((kubeletVersion) => ({
+    ...node(kubeletVersion),
+    status: { nodeInfo: { kubeletVersion } },
+  }));
   expect(dumpOf(nodes).release).toMatchObject({ minor: 30, patch: 2 });
 });
 
 test('nothing throws, whatever stands in whichever field', () => {
   const items = largeDump(1, true).items.toSpliced(2, 7);
-  const odd = fc.constantFrom<unknown>(undefined, null, '', 'constructor', -1, '9e999', true, [], [null], {}, { toString: 1 });
+  const odd = fc.constantFrom<unknown>(
+    undefined,
+    null,
+    '',
+    'constructor',
+    -1,
+    '9e999',
+    true,
+    [],
+    [null],
+    {},
+    { toString: 1 },
+  );
   fc.assert(
     fc.property(fc.nat(140), odd, (place, value) => {
       let seen = 0;
-      const dump = read(JSON.stringify(items, (key, own) => (key !== '' && seen++ === place ? value : own)));
+      const dump = read(
+        JSON.stringify(items, (key, own) => (key !== '' && seen++ === place ? value : own)),
+      );
       listPods(dump);
       for (const one of podsIn(dump)) {
         diagnose(dump, one);

@@ -7,7 +7,7 @@ import { KINDS } from '../../apiserver/kinds';
 import { podKind } from '../../apiserver/kinds/podKind';
 import { SYSTEM_CLASSES } from '../../apiserver/kinds/priorityClassKind';
 import { decodeAs } from '../../apiserver/sim/decoding';
-import type { WrittenProfile } from '../configuration';
+import { EXPRESSION, expressionOf, type WrittenProfile } from '../configuration';
 import { faultsOfScheduler, scheduler, schedulerOf } from '../schema';
 import { piecesOf, plainText } from './dumpText';
 
@@ -229,6 +229,8 @@ function takeConfiguration(pile: Pile, { profiles, percentageOfNodesToScore }: F
   if (!read.success) return read.issues.map((one) => say(v.getDotPath(one), one.message));
   const faults = faultsOfScheduler(read.output, []);
   const [first] = Object.values(schedulerOf(read.output).configurations);
+  if (first?.profiles.some((one) => expressionOf(one) !== undefined))
+    return [say('profiles', `kube-scheduler has no plugin ${EXPRESSION}`)];
   if (faults.length === 0) pile.profiles.unshift(...(first?.profiles ?? []));
   return faults.map(({ path, message }) => say(path.join('.'), message));
 }

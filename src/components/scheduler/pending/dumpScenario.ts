@@ -101,6 +101,7 @@ export function scenarioOf(dump: Dump, picked: Pod, release: Release): Runnable 
     kubeVersion: versionOf({ ...release, minor: Math.min(35, Math.max(18, release.minor)) }),
     until: `${POD_COMES + 40}s`,
     poster: `${POD_COMES + 1}s`,
+    panels: ['scheduler'],
     cluster: {
       nodes: nodes.map((node) => machineOf(node, names.get(node.metadata.name))),
       scheduler: { profiles: [...profiles.values()] },

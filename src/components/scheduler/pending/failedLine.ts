@@ -189,7 +189,7 @@ function reasonAt(text: string): Found {
   const length = known?.length ?? text.search(UNKNOWN_END);
   const reason = known?.reason ?? text.slice(0, length).replace(/\s+/g, ' ').trim();
   const behind = text.slice(length);
-  const hasDots = /^\s*(?:\.{3}|…)/.test(behind);
+  const hasDots = /^\.?\s*(?:\.{3}|…)/.test(behind);
   const isBegun = ({ form }: { readonly form: string }) =>
     (form !== reason && form.startsWith(reason)) ||
     (known === undefined && form.includes('*') && reason.startsWith(form.split('*')[0] ?? ''));
