@@ -7,6 +7,7 @@ import {
   SHORT_DUMP,
   sayChange,
   sayDiagnosis,
+  sayEviction,
   sayLine,
   sayLineNotes,
   sayNotes,
@@ -76,7 +77,7 @@ export function explain(args: readonly string[], io: Io): number {
   }
   const release = call.release ?? releaseIn(dump);
   const found = diagnose(dump, pod, release);
-  const replicas = finished(replicasOf(searchFor(dump, pod, release), found.review.tied[0]));
+  const replicas = finished(replicasOf(searchFor(dump, pod, release), found));
   io.out(
     `${json ? JSON.stringify(asJson(found, replicas, dump, release)) : asText(found, replicas, release)}\n`,
   );
@@ -232,7 +233,7 @@ function explainLine(text: string, json: boolean, io: Io): number {
   });
   const tail = line.tail.map((one) => ({ ...one, ...sayTail(one, 'en') }));
   const summary = sayLine(line, 'en').join(' ');
-  const notes = sayLineNotes(line, 'en');
+  const notes = [...sayLineNotes(line, 'en'), ...sayEviction(line, 'en')];
   const told = (list: typeof tail) =>
     list.flatMap(({ count, reason, title, advice }) => [
       `  ${count === null ? '' : `${count} `}${reason}`,

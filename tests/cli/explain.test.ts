@@ -17,6 +17,7 @@ spec: { replicas: ${replicas}, template: { spec: { containers: [{ name: c, resou
 test.each([
   ['shop/search-2', '', 1, '+ cpu: 3700m'],
   ['search-2 --release 1.34', '', 1, '7 node(s) had untolerated taint(s)'],
+  ['search-2', '', 1, '1 would after the smallest change'],
   ['pod/search-0', '', 0, 'has its node, a-5'],
   ['build-88', '', 1, 'held by the gate'],
   ['big', workload(8), 0, '8 replicas would fit'],

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import {
   counts,
   FailedMessage,
@@ -124,6 +124,7 @@ function Answer({
               </button>
             ))}
         </div>
+        {message === '' && <Remarks found={found} />}
         {view === 'message' && message !== '' ? (
           <Counted wording={review.wording} link={link} node={node} />
         ) : (
@@ -132,9 +133,14 @@ function Answer({
             <Matrix review={review} link={link} lang={lang} height={message === '' ? 260 : 300} />
           </div>
         )}
-        <Remarks found={found} />
+        {message !== '' && <Remarks found={found} />}
       </section>
-      <Remedies rows={remedies} node={node} onPick={link.pick} />
+      <Remedies
+        found={found}
+        node={node}
+        reveals={view === 'message' && message !== '' ? link.picked : ''}
+        onPick={link.pick}
+      />
     </>
   );
 }
@@ -238,14 +244,14 @@ function shortName(name: string): string {
 function Remarks({ found }: { readonly found: Diagnosis }) {
   const { lang, words, answers } = useWords();
   const { replicas, paste } = useDesk();
-  const { recorded, message, review } = found;
+  const { recorded, review } = found;
   const hasNodes = review.nodes.length > 0;
   return (
     <div className="wp-notes">
-      {hasNodes && message === '' && (
+      {hasNodes && (
         <p data-replicas={replicas?.count}>
           <b>{replicas ? sayReplicas(replicas, lang) : words.counting}</b>{' '}
-          {replicas?.next && (
+          {replicas?.next && replicas.count > 0 && (
             <>
               {answers.next} <code lang="en">{replicas.next.message}</code>{' '}
               {replicas.next.remedy &&
@@ -272,25 +278,32 @@ function Remarks({ found }: { readonly found: Diagnosis }) {
 }
 
 function Remedies({
-  rows,
+  found: { remedies: rows, feasible, review },
   node,
+  reveals,
   onPick,
 }: {
-  readonly rows: Diagnosis['remedies'];
+  readonly found: Diagnosis;
+  /** A node whose card is brought into view: on a phone it stands far below the names. */
+  readonly reveals: string;
   readonly node: string;
   readonly onPick: (node: string) => void;
 }) {
   const { lang, words } = useWords();
-  const list = useFirst(rows, 8);
+  const list = useFirst(rows, 7);
+  const card = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (reveals !== '') card.current?.scrollIntoView({ block: 'nearest' });
+  }, [reveals]);
   const own = rows.flat().find((one) => one.node === node);
   return (
     <section className="wp-remedies">
       <h2 className="wp-head">{words.smallest}</h2>
-      <div aria-live="polite">
+      <div aria-live="polite" ref={card}>
         {own ? (
           <Card remedy={own} />
         ) : rows.length === 0 ? (
-          <p>{words.allTake}</p>
+          <p>{feasible.length < review.nodes.length ? words.asking : words.allTake}</p>
         ) : (
           node !== '' && <p className="wp-card">{words.noChange(node)}</p>
         )}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import {
   printBetween,
   SHORT_DUMP,
+  sayEviction,
   sayLineNotes,
   sayTail,
 } from '../../components/scheduler/pending/answers';
@@ -69,6 +70,9 @@ export function LineView({ line }: { readonly line: FailedLine }) {
             ))}
           </>
         )}
+        <div className="wp-notes">
+          <Notes notes={sayLineNotes(line, lang)} />
+        </div>
       </section>
       <section className="wp-read">
         <div className="wp-pair">
@@ -82,7 +86,7 @@ export function LineView({ line }: { readonly line: FailedLine }) {
         <ul>{tail.map(row)}</ul>
         <div className="wp-pair">
           <div className="wp-notes">
-            <Notes notes={sayLineNotes(line, lang)} />
+            <Notes notes={sayEviction(line, lang)} />
           </div>
           <div className="wp-notes">
             <p>{words.forNames}</p>

@@ -26,6 +26,7 @@ export default function PendingPage() {
   useArrivals();
   // What had the focus has gone with the view before.
   useEffect(() => {
+    window.scrollTo(0, 0);
     const field = shown === 'empty' ? main.current?.querySelector('textarea') : null;
     (field ?? main.current)?.focus({ preventScroll: true });
   }, [shown]);

@@ -1,11 +1,12 @@
 import {
   type Diagnosis,
-  diagnose,
+  examine,
   findPod,
   type Listed,
   listPods,
   releaseIn,
   searchFor,
+  withRemedies,
 } from '../../components/scheduler/pending/diagnosis';
 import {
   allOf,
@@ -52,6 +53,9 @@ export interface Findings {
 /** Between two looks at whether somebody still wants the answer. */
 const SLICE_MILLIS = 40;
 
+/** Beyond so many nodes the board does not wait for the remedies; below, that would only flicker. */
+const NODES_AT_ONCE = 60;
+
 let dump: Dump | null = null;
 let newest = 0;
 
@@ -74,15 +78,14 @@ async function answer(
     const pod = own === null ? [] : findPod(own, ask.key);
     if (own === null || Array.isArray(pod) || !isWanted()) return;
     const release = releaseOf(ask.release) ?? releaseIn(own);
-    const diagnosis = diagnose(own, pod, release);
-    tell({ diagnosis, replicas: null, runnable: null });
-    tell({ runnable: scenarioOf(own, pod, release) });
-    tell({
-      replicas: await inSlices(
-        replicasOf(searchFor(own, pod, release), diagnosis.review.tied[0]),
-        isWanted,
-      ),
-    });
+    const search = searchFor(own, pod, release);
+    const first = examine(own, pod, search);
+    if (first.review.nodes.length > NODES_AT_ONCE)
+      tell({ diagnosis: first, replicas: null, runnable: null });
+    const diagnosis = await inSlices(withRemedies(first, search), isWanted);
+    if (diagnosis === null) return;
+    tell({ diagnosis, replicas: null, runnable: scenarioOf(own, pod, release) });
+    tell({ replicas: await inSlices(replicasOf(search, diagnosis), isWanted) });
     return;
   }
   dump = null;

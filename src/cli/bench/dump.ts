@@ -44,6 +44,9 @@ export function benchDump({ dist }: { readonly dist?: string }): Promise<Figures
       for (const pod of PODS) {
         await page.getByRole('searchbox').fill(pod);
         figures[`board of ${pod}, ms`] = Math.round(await page.evaluate<number>(choosing(pod)));
+        const drawn = performance.now();
+        await page.locator('.wp-remedies li').first().waitFor();
+        figures[`then remedies of ${pod}, ms`] = Math.round(performance.now() - drawn);
       }
       return {
         ...figures,

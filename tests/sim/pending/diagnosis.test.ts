@@ -119,13 +119,16 @@ describe('the smallest change', () => {
       'n3: tolerate node_group=special',
     ]);
     const dump = dumpOf([...nodes, web(6, 'nginx', spread)]);
-    expect(finished(replicasOf(searchFor(dump, podIn(dump, 'deploy/web'))))).toMatchObject({
-      count: 2,
-      next: {
-        message: expect.stringContaining('2 node(s) didn'),
-        remedy: { changes: [{ type: 'honor' }] },
+    const template = podIn(dump, 'deploy/web');
+    expect(finished(replicasOf(searchFor(dump, template), diagnose(dump, template)))).toMatchObject(
+      {
+        count: 2,
+        next: {
+          message: expect.stringContaining('2 node(s) didn'),
+          remedy: { changes: [{ type: 'honor' }] },
+        },
       },
-    });
+    );
   });
 
   test('B1-02: a rollout that avoids itself is told of maxUnavailable', () => {

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
   printBetween,
+  sayEviction,
   sayLine,
   sayLineNotes,
 } from '../../../src/components/scheduler/pending/answers';
@@ -25,9 +26,9 @@ test('26 reasons for 25 nodes say how far the nodes came, and what eviction can 
   expect(sayLine(read(EXAMPLE_LINE), 'en')[1]).toBe(
     '9 are of the right kind, and 2 of these have room.',
   );
-  expect(sayLineNotes(read(EXAMPLE_LINE), 'en').join('\n')).toMatch(
-    /^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/,
-  );
+  expect(
+    [sayLineNotes, sayEviction].flatMap((say) => say(read(EXAMPLE_LINE), 'en')).join('\n'),
+  ).toMatch(/^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/);
 });
 
 test.each([

@@ -49,7 +49,8 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
       words.none(v),
       `${meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`,
     ];
-  if (best === undefined || best.stuck !== null) return [words.none(v), words.hopeless];
+  if (best === undefined) return [words.none(v), ''];
+  if (best.stuck !== null) return [words.none(v), words.hopeless];
   const [first, second] = best.changes;
   if (second !== undefined) return [words.none(v), words.several(best.node, best.changes.length)];
   return [
@@ -98,7 +99,8 @@ export function sayRemedy({ changes, stuck }: Remedy, lang: Lang): string {
     : answerTexts[lang].stuck(stuck.plugin);
 }
 
-export function sayReplicas({ count, next }: Replicas, lang: Lang): string {
+export function sayReplicas({ count, next, mended }: Replicas, lang: Lang): string {
+  if (mended) return answerTexts[lang].mended(`${mended.count}${mended.next ? '' : '+'}`);
   return next === null
     ? answerTexts[lang].replicasAtLeast(count)
     : answerTexts[lang].replicas(count);
@@ -160,25 +162,23 @@ export function sayTail(
     : { ...meaning, advice: answerTexts[lang].still };
 }
 
-/** How to read its numbers, and what eviction can do. */
+export function sayEviction({ fragments }: FailedLine, lang: Lang): string[] {
+  const judged = fragments.filter(({ id }) => REASONS[id].hurdle !== 'other' && id !== 'company');
+  return [true, false].flatMap((yields) => {
+    const own = judged.filter(({ id }) => (REASONS[id].yields ?? false) === yields);
+    const titles = [...new Set(own.map((one) => lower(meaningOf(one, lang).title)))].join('; ');
+    return titles === '' ? [] : answerTexts[lang][yields ? 'canEvict' : 'cannotEvict'](titles);
+  });
+}
+
+/** How to read its numbers. */
 export function sayLineNotes(line: FailedLine, lang: Lang): string[] {
   const words = answerTexts[lang];
   const { nodes, counted, silent, isCut, earlier, order, fragments } = line;
-  const judged = fragments.filter(({ id }) => REASONS[id].hurdle !== 'other' && id !== 'company');
-  const titles = (yields: boolean) =>
-    [
-      ...new Set(
-        judged
-          .filter(({ id }) => (REASONS[id].yields ?? false) === yields)
-          .map((one) => lower(meaningOf(one, lang).title)),
-      ),
-    ].join('; ');
   return [
     nodes !== null && counted > nodes && words.overlap(counted, nodes),
-    judged.some(({ id }) => REASONS[id].hurdle !== 'pod') && words.firstOnly,
+    fragments.some(({ id }) => REASONS[id].hurdle !== 'pod') && words.firstOnly,
     silent > 0 && (isCut ? words.cut(silent) : words.silent(silent)),
-    titles(true) && words.canEvict(titles(true)),
-    titles(false) && words.cannotEvict(titles(false)),
     order !== 'present' && words[order],
     earlier > 0 && words.earlier(earlier + 1),
   ].flatMap((note) => note || []);
@@ -226,7 +226,7 @@ const en = {
     unselect: (v) => [`do without ${v.label}`, 'The node does not meet this requirement.'],
     accept: (v) => [`accept ${v.label} too`, 'That is what the node has.'],
     port: (v) => [`give up host port ${v.port}`, 'Another pod there has it. A Service needs none.'],
-    less: (v) => [`ask for ${v.less} less ${v.resource}`, `${v.sum}. What others request counts, not what they use.`],
+    less: (v) => [`ask for ${v.less} less ${v.resource}`, `What the node has, less what others request (used or not): ${v.sum}.`],
     without: (v) => [`ask for no ${v.resource}`, `${v.sum}. None is left there.`],
     move: (v) => [`move ${counted(v.count, 'pod')} away`, 'Its owner makes a deleted pod anew, and that needs a place too.'],
     honor: (v) => [`set ${v.policy}: Honor`, 'Nodes that it cannot use count as empty domains of its spread.'],
@@ -241,6 +241,7 @@ const en = {
   stuck: (plugin: string) => `no change found for ${plugin}`,
   replicas: (count: number): string => (count === 0 ? 'No replica fits as it is.' : `${counted(count, 'replica')} would fit, this one included.`),
   replicasAtLeast: (count: number) => `At least ${count} replicas would fit.`,
+  mended: (count: string) => `No replica fits as it is; ${count} would after the smallest change.`,
   next: 'The next would hear:',
   kubelet: 'The scheduler has done its part. The events of kubectl describe pod tell the rest.',
   victims: (node: string, pods: string) => `To leave ${node} for it: ${pods}.`,
@@ -317,7 +318,7 @@ const ko: typeof en = {
     unselect: (v) => [`${v.label} 조건 빼기`, '노드가 이 조건에 맞지 않아요.'],
     accept: (v) => [`${v.label}도 받아들이기`, '노드가 가진 값이에요.'],
     port: (v) => [`호스트 포트 ${v.port} 빼기`, '다른 파드가 쓰고 있어요. 서비스를 쓰면 필요 없어요.'],
-    less: (v) => [`${v.resource} 요청 ${v.less} 줄이기`, `${v.sum}. 다른 파드의 사용량이 아니라 요청량으로 계산해요.`],
+    less: (v) => [`${v.resource} 요청 ${v.less} 줄이기`, `노드의 양에서 다른 파드의 요청량(사용량 아님)을 빼면: ${v.sum}.`],
     without: (v) => [`${v.resource} 요청 없애기`, `${v.sum}. 남은 것이 없어요.`],
     move: (v) => [`파드 ${v.count}개 옮기기`, '지운 파드는 소유자가 새로 만들고, 그 파드도 자리가 필요해요.'],
     honor: (v) => [`${v.policy}: Honor 설정하기`, '쓸 수 없는 노드가 분산 계산에서 빈 도메인으로 잡혀요.'],
@@ -332,6 +333,7 @@ const ko: typeof en = {
   stuck: (plugin) => `${plugin}에 맞는 변경을 찾지 못함`,
   replicas: (count) => (count === 0 ? '이대로는 레플리카가 하나도 들어가지 않아요.' : `이 파드를 포함해 레플리카 ${count}개가 들어가요.`),
   replicasAtLeast: (count) => `레플리카가 적어도 ${count}개 들어가요.`,
+  mended: (count) => `이대로는 레플리카가 들어가지 않고, 가장 작은 변경 뒤에는 ${count}개가 들어가요.`,
   next: '그다음 파드가 받을 메시지:',
   kubelet: '스케줄러의 일은 끝났어요. 나머지는 kubectl describe pod의 이벤트에 있어요.',
   victims: (node, pods) => `${node}에서 비켜 줄 파드: ${pods}.`,

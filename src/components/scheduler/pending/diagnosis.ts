@@ -9,7 +9,7 @@ import { findFeasibleNodes } from '../sim/algorithm';
 import { textOf } from '../sim/fitError';
 import { profileOf } from '../sim/plugins';
 import type { Review, Snapshot } from '../types';
-import { allOf, type Dump, isByHand } from './dump';
+import { allOf, type Dump, finished, isByHand, type Work } from './dump';
 import { readLine, recognise } from './failedLine';
 import { HURDLES, REASONS, type Recognised } from './knownReasons';
 import { claimNameOf } from './menders';
@@ -110,6 +110,15 @@ export function findPod(dump: Dump, written: string): Pod | string[] {
 
 export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagnosis {
   const search = searchFor(dump, pod, release);
+  return finished(withRemedies(examine(dump, pod, search), search));
+}
+
+export function* withRemedies(found: Diagnosis, search: Search): Work<Diagnosis> {
+  return { ...found, remedies: rowsOf(yield* remediesFor(search, found.review)) };
+}
+
+/** All but the remedies, which take many times as long. */
+export function examine(dump: Dump, pod: Pod, search: Search): Diagnosis {
   const review = reviewOf(search.profile, search.pod, search.snapshot);
   const feasible = review.nodes
     .filter(({ refusals }) => refusals.length === 0)
@@ -130,7 +139,7 @@ export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagn
     message,
     recorded:
       said === '' || state === 'gated' ? null : { message: said, differs: compared(said, message) },
-    remedies: rowsOf(remediesFor(search, review)),
+    remedies: [],
     gaps,
     isCertain: gaps.every((gap) => HARMLESS.includes(gap)),
     wanted: dump.templates.find((one) => one.pod === pod)?.wanted ?? null,
@@ -253,11 +262,11 @@ function compared(recorded: string, ours: string): 'no' | 'inWords' | 'yes' {
   return recorded === ours ? 'no' : gist(recorded) === gist(ours) ? 'inWords' : 'yes';
 }
 
-function gapsOf(dump: Dump, pod: Pod, { snapshot, release }: Search, review: Review): Gap[] {
+function gapsOf(dump: Dump, pod: Pod, { release }: Search, review: Review): Gap[] {
   const { kinds, objects } = dump;
   const { spec, metadata } = pod;
   const pods = allOf<Pod>(objects, 'Pod');
-  const isReal = allOf(objects, 'Node').some((node) => !isByHand(node));
+  const isReal = allOf<Node>(objects, 'Node').some(({ status }) => status.nodeInfo?.bootID);
   const isChecked = checkable(dump, pod) === pod;
   const hasClaims = spec.volumes?.some((one) => claimNameOf(pod, one) !== undefined) === true;
   const asksNamespaces = ({ spec: { affinity } }: Pod) =>
@@ -278,11 +287,8 @@ function gapsOf(dump: Dump, pod: Pod, { snapshot, release }: Search, review: Rev
       isByHand(pod) &&
       (Boolean(spec.runtimeClassName) ||
         (Boolean(spec.priorityClassName) && spec.priority === undefined)),
-    // A node that has a kubelet has pods of kube-system, too.
-    pods:
-      isReal &&
-      snapshot.order.length > 0 &&
-      new Set(pods.map((one) => one.metadata.namespace)).size < 2,
+    // A machine that was really booted has pods of kube-system, too.
+    pods: isReal && new Set(pods.map((one) => one.metadata.namespace)).size < 2,
     broken: dump.problems.length > 0,
     rules: isForeign(dump, pod),
     budgets: review.preemption !== null && !kinds.has('PodDisruptionBudget'),
@@ -303,7 +309,7 @@ export interface Listed {
   readonly isWaiting: boolean;
   /** null = not looked into yet. */
   readonly state: PodState | null;
-  /** What refuses it on the nodes where it comes furthest. */
+  /** What refuses it most often on nodes of the right kind, else on those where it comes furthest. */
   readonly reason: Recognised | null;
 }
 
@@ -329,12 +335,14 @@ export function listPods(dump: Dump): readonly Listed[] {
     );
     if (feasible.length > 0)
       return { ...line, state: checkable(dump, pod) === pod ? 'fits' : null };
-    const reach = ({ id }: Recognised) => HURDLES.indexOf(REASONS[id].hurdle ?? 'pod');
-    const [reason = null] = [
-      ...new Set((refused ? [refused] : refusals).flatMap(({ reasons }) => reasons)),
-    ]
-      .map(recognise)
-      .sort((a, b) => reach(b) - reach(a));
+    const all = (refused ? [refused] : refusals).flatMap(({ reasons }) => reasons);
+    const weight = (text: string) => {
+      const { hurdle, yields } = REASONS[recognise(text).id];
+      return yields
+        ? HURDLES.length + all.filter((one) => one === text).length
+        : HURDLES.indexOf(hurdle ?? 'pod');
+    };
+    const [reason = null] = [...new Set(all)].sort((a, b) => weight(b) - weight(a)).map(recognise);
     return { ...line, state: 'unschedulable', reason };
   });
   const rank = ({ isWaiting, state }: Listed) =>

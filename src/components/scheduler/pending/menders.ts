@@ -240,7 +240,10 @@ function askLess(pod: Pod, short: Values): Change | null {
     return Math.max(...ways.map((one) => requestsOf(one).requests[resource] ?? 0));
   };
   const most = Math.floor(free / step);
-  const level = highest(0, most, (cap) => totalFor(asked.map(() => cap)) <= free);
+  const fits = (cap: number) => totalFor(asked.map(() => cap)) <= free;
+  // Mostly the largest alone gives what is missing, and nothing has to be searched.
+  const guess = Math.floor((Math.max(...asked) - Number(short.request) + free) / step);
+  const level = guess >= 0 && fits(guess) && !fits(guess + 1) ? guess : highest(0, most, fits);
   let caps = asked.map(() => level);
   // An init container runs alone, and may keep more than those that run side by side.
   if (editsFor(caps).length > 1)

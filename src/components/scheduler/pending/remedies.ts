@@ -35,7 +35,7 @@ const WITH_SECOND_WAY = 24;
 const CHANGES_MOST = 40;
 
 /** One for each node that refuses the pod, the smallest first. */
-export function remediesFor(search: Search, { nodes }: Review): readonly Remedy[] {
+export function* remediesFor(search: Search, { nodes }: Review): Work<readonly Remedy[]> {
   const refusing = nodes.filter(({ refusals }) => refusals.length > 0);
   if (refusing.length === 0) return [];
   const root = new Trial(search, cacheOf(search.snapshot));
@@ -44,23 +44,19 @@ export function remediesFor(search: Search, { nodes }: Review): readonly Remedy[
   );
   // Where its data lies on one node, that node was meant to have the label.
   const home = atVolume.length === 1 && nodes.length > 1 ? atVolume[0]?.name : undefined;
-  return refusing
-    .map(({ name }) => remedyOn(root, name, name === home))
-    .sort(bySize)
-    .map((remedy, rank) => {
-      const { node, changes } = remedy;
-      if (
-        rank >= WITH_SECOND_WAY ||
-        !changes.some(({ type }) => /label|unselect|accept/.test(type))
-      )
-        return remedy;
-      const other = remedyOn(root, node, node !== home);
-      const isWorth =
-        other.stuck === null &&
-        other.changes.length <= changes.length &&
-        likenessOf(other) !== likenessOf(remedy);
-      return isWorth ? { ...remedy, instead: other.changes } : remedy;
-    });
+  const remedies: Remedy[] = [];
+  for (const { name } of refusing)
+    yield remedies.push(remedyOn(root, name, name === home)) / refusing.length;
+  for (const [rank, remedy] of remedies.sort(bySize).slice(0, WITH_SECOND_WAY).entries()) {
+    const { node, changes } = remedy;
+    if (!changes.some(({ type }) => /label|unselect|accept/.test(type))) continue;
+    const other = remedyOn(root, node, node !== home);
+    const isAsSmall = other.stuck === null && other.changes.length <= changes.length;
+    if (isAsSmall && likenessOf(other) !== likenessOf(remedy))
+      remedies[rank] = { ...remedy, instead: other.changes };
+    yield 1;
+  }
+  return remedies;
 }
 
 /** Fewest changes, then those to the pod before those to the cluster, then the smaller amount; last resorts last. */
@@ -194,10 +190,16 @@ function kept<K, V>(map: Map<K, V>, key: K, make: () => NoInfer<V>): V {
   return value;
 }
 
-function cacheOf({ order, nodes }: Snapshot): NodeCache {
+const caches = new WeakMap<Snapshot, NodeCache>();
+
+function cacheOf(snapshot: Snapshot): NodeCache {
+  const known = caches.get(snapshot);
+  if (known !== undefined) return known;
+  const { order, nodes } = snapshot;
   let cache = order.flatMap((name) => nodes.get(name)?.node ?? []).reduce(putNode, NO_NODES);
   for (const { name, pods } of nodes.values())
     for (const pod of pods) cache = placePod(cache, pod, name);
+  caches.set(snapshot, cache);
   return cache;
 }
 
@@ -208,14 +210,32 @@ function withCache({ nominated, objects }: Snapshot, cache: NodeCache): Snapshot
 export interface Replicas {
   /** Such pods that find a node without evicting any, this one included. */
   readonly count: number;
+  /** Where none does: how many would after the smallest change. */
+  readonly mended?: Replicas;
   /** What the scheduler would say of the next; null = the counting has ended before. */
   readonly next: { readonly message: string; readonly remedy: Remedy | null } | null;
 }
 
 const REPLICAS_MOST = 1_000;
 
+export function* replicasOf(
+  search: Search,
+  {
+    review,
+    remedies,
+  }: { readonly review: Review; readonly remedies: readonly (readonly Remedy[])[] },
+): Work<Replicas> {
+  const replicas = yield* copies(search, review.tied[0]);
+  const best = remedies[0]?.[0];
+  if (replicas.count > 0 || best === undefined || best.stuck !== null) return replicas;
+  const trial = new Trial(search, cacheOf(search.snapshot)).after(
+    best.changes.flatMap(({ edits }) => edits),
+  );
+  return { ...replicas, mended: yield* copies(trial.search, best.node, false) };
+}
+
 /** Copies take the nodes in turn, from the pod's own best on; each is judged with all before it in their places. */
-export function* replicasOf(search: Search, first = ''): Work<Replicas> {
+function* copies(search: Search, first = '', seeksRemedy = true): Work<Replicas> {
   const { profile, snapshot } = search;
   const { order } = snapshot;
   const pod = { ...search.pod, status: {} };
@@ -230,7 +250,7 @@ export function* replicasOf(search: Search, first = ''): Work<Replicas> {
     );
     if (node === undefined) {
       const review = reviewOf(profile, pod, now.snapshot);
-      const [remedy = null] = count === 0 ? [] : remediesFor(now, review);
+      const [remedy = null] = count === 0 || !seeksRemedy ? [] : yield* remediesFor(now, review);
       return { count, next: { message: textOf(review.wording), remedy } };
     }
     const metadata = { ...pod.metadata, name: `${pod.metadata.name}#${count + 1}` };
