@@ -1,22 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
-  answerTexts,
-  FULL_DUMP,
-  printBetween,
-  SHORT_DUMP,
-  sayChange,
-  sayDiagnosis,
-  sayEviction,
-  sayLine,
-  sayLineNotes,
-  sayNotes,
-  sayRemedy,
-  sayReplicas,
-  sayTail,
-  wantsFullDump,
-} from '../components/scheduler/pending/answers';
-import {
   type Diagnosis,
   diagnose,
   findPod,
@@ -35,6 +19,22 @@ import { textOfBytes } from '../components/scheduler/pending/dumpText';
 import { readLine } from '../components/scheduler/pending/failedLine';
 import { meaningOf, REASONS } from '../components/scheduler/pending/knownReasons';
 import type { Change } from '../components/scheduler/pending/menders';
+import {
+  answerTexts,
+  FULL_DUMP,
+  printBetween,
+  SHORT_DUMP,
+  sayChange,
+  sayDiagnosis,
+  sayEviction,
+  sayLine,
+  sayLineNotes,
+  sayNotes,
+  sayRemedy,
+  sayReplicas,
+  sayTail,
+  wantsFullDump,
+} from '../components/scheduler/pending/pendingWords';
 import { type Replicas, replicasOf } from '../components/scheduler/pending/remedies';
 import { keyOf } from '../kube/api';
 import { type Release, versionOf } from '../kube/release';

@@ -6,6 +6,10 @@ import {
   useLink,
 } from '../../components/scheduler/page/FailedMessage';
 import { Matrix } from '../../components/scheduler/page/Matrix';
+import type { Diagnosis } from '../../components/scheduler/pending/diagnosis';
+import { recognise } from '../../components/scheduler/pending/failedLine';
+import { meaningOf } from '../../components/scheduler/pending/knownReasons';
+import type { Change } from '../../components/scheduler/pending/menders';
 import {
   FULL_DUMP,
   sayChange,
@@ -13,11 +17,7 @@ import {
   sayRemedy,
   sayReplicas,
   wantsFullDump,
-} from '../../components/scheduler/pending/answers';
-import type { Diagnosis } from '../../components/scheduler/pending/diagnosis';
-import { recognise } from '../../components/scheduler/pending/failedLine';
-import { meaningOf } from '../../components/scheduler/pending/knownReasons';
-import type { Change } from '../../components/scheduler/pending/menders';
+} from '../../components/scheduler/pending/pendingWords';
 import type { Remedy } from '../../components/scheduler/pending/remedies';
 import type { Fragment, Wording } from '../../components/scheduler/types';
 import { useDesk } from './desk';

@@ -1,8 +1,8 @@
 import '../gallery/home.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
-import { SHORT_DUMP, sayDiagnosis, sayLine } from '../../components/scheduler/pending/answers';
 import { EXAMPLE_LINE, exampleDump } from '../../components/scheduler/pending/exampleDump';
+import { SHORT_DUMP, sayDiagnosis, sayLine } from '../../components/scheduler/pending/pendingWords';
 import { PENDING } from '../../store/place';
 import { changeView } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';

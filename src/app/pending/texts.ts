@@ -1,5 +1,5 @@
-import { answerTexts } from '../../components/scheduler/pending/answers';
 import type { PodState } from '../../components/scheduler/pending/diagnosis';
+import { answerTexts } from '../../components/scheduler/pending/pendingWords';
 import { useOrreryState } from '../../ui/orrery';
 
 const number = (count: number) => count.toLocaleString('en');

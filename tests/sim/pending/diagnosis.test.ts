@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { specCauses } from '../../../src/components/apiserver/kinds/podRules';
-import { sayChange, sayRemedy } from '../../../src/components/scheduler/pending/answers';
 import {
   type Diagnosis,
   diagnose,
@@ -12,6 +11,7 @@ import { type Dump, finished } from '../../../src/components/scheduler/pending/d
 import { POD_COMES, scenarioOf } from '../../../src/components/scheduler/pending/dumpScenario';
 import { applied, kubectl } from '../../../src/components/scheduler/pending/edits';
 import { EXAMPLE_LINE, exampleDump } from '../../../src/components/scheduler/pending/exampleDump';
+import { sayChange, sayRemedy } from '../../../src/components/scheduler/pending/pendingWords';
 import { replicasOf } from '../../../src/components/scheduler/pending/remedies';
 import { reviewOf } from '../../../src/components/scheduler/review';
 import { KubeCluster, web } from '../../support/kubeCluster';
