@@ -17,10 +17,10 @@ import {
 } from '../components/scheduler/pending/dump';
 import { textOfBytes } from '../components/scheduler/pending/dumpText';
 import { readLine } from '../components/scheduler/pending/failedLine';
-import { meaningOf, REASONS } from '../components/scheduler/pending/knownReasons';
+import { meaningOf } from '../components/scheduler/pending/knownReasons';
 import type { Change } from '../components/scheduler/pending/menders';
 import {
-  answerTexts,
+  answerTexts, canEvictionHelp,
   FULL_DUMP,
   printBetween,
   SHORT_DUMP,
@@ -223,14 +223,7 @@ function explainLine(text: string, json: boolean, io: Io): number {
     io.err(`this is no message of the scheduler; for a pod add --cluster DUMP\n\n${USAGE}`);
     return 2;
   }
-  const fragments = line.fragments.map((one) => {
-    const { hurdle, yields = false } = REASONS[one.id];
-    return {
-      ...one,
-      ...meaningOf(one, 'en'),
-      evictionCanHelp: hurdle === 'other' || one.id === 'company' ? null : yields,
-    };
-  });
+  const fragments = line.fragments.map((one) => ({ ...one, ...meaningOf(one, 'en'), evictionCanHelp: canEvictionHelp(line, one.id) }));
   const tail = line.tail.map((one) => ({ ...one, ...sayTail(one, 'en') }));
   const summary = sayLine(line, 'en').join(' ');
   const notes = [...sayLineNotes(line, 'en'), ...sayEviction(line, 'en')];

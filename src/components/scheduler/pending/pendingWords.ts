@@ -162,13 +162,25 @@ export function sayTail(
     : { ...meaning, advice: answerTexts[lang].still };
 }
 
-export function sayEviction({ fragments }: FailedLine, lang: Lang): string[] {
-  const judged = fragments.filter(({ id }) => REASONS[id].hurdle !== 'other' && id !== 'company');
-  return [true, false].flatMap((yields) => {
-    const own = judged.filter(({ id }) => (REASONS[id].yields ?? false) === yields);
+/** null = the words do not tell. */
+export function canEvictionHelp({ nodes, tail }: FailedLine, id: LineFragment['id']): boolean | null {
+  const { hurdle, yields = false } = REASONS[id];
+  if (hurdle === 'other' || id === 'company') return null;
+  return yields && !tail.some((one) => one.id === 'hopeless' && one.count === nodes);
+}
+
+export function sayEviction(line: FailedLine, lang: Lang): string[] {
+  const { fragments, tail, silent } = line;
+  // Since 1.34 a node that is smaller than the request counts among the hopeless ones.
+  const hopeless = tail.find(({ id }) => id === 'hopeless')?.count ?? 0;
+  const otherwise = fragments.reduce((sum, { id, count }) => sum + (REASONS[id].yields ? 0 : (count ?? 0)), silent);
+  const tooSmall = fragments.some(({ id }) => REASONS[id].hurdle === 'room') ? hopeless - otherwise : 0;
+  const said = [true, false].flatMap((yields) => {
+    const own = fragments.filter(({ id }) => canEvictionHelp(line, id) === yields);
     const titles = [...new Set(own.map((one) => lower(meaningOf(one, lang).title)))].join('; ');
     return titles === '' ? [] : answerTexts[lang][yields ? 'canEvict' : 'cannotEvict'](titles);
   });
+  return tooSmall > 0 ? [answerTexts[lang].tooSmall(tooSmall), ...said] : said;
 }
 
 /** How to read its numbers. */
@@ -278,6 +290,7 @@ const en = {
   silent: (nodes: number) => `No reason is given for ${counted(nodes, 'node')}. Some releases leave out those that were not asked.`,
   canEvict: (titles: string) => `Eviction can mend, if pods of lower priority are the cause: ${titles}.`,
   cannotEvict: (titles: string) => `Eviction cannot mend: ${titles}.`,
+  tooSmall: (nodes: number) => `${counted(nodes, 'node')} would be too small for it even when empty.`,
   early: 'These are the words of 1.19 or before, which asked for room first and for taints late.',
   unsure: 'The order is that of 1.20 and later. Before, room came first and taints late.',
   earlier: (count: number) => `The text has ${count} messages. This is the last.`,
@@ -370,6 +383,7 @@ const ko: typeof en = {
   silent: (nodes) => `노드 ${nodes}개는 이유가 없어요. 확인하지 않은 노드를 적지 않는 버전이 있어요.`,
   canEvict: (titles) => `우선순위가 낮은 파드 때문이라면 축출로 해결돼요: ${titles}.`,
   cannotEvict: (titles) => `축출로는 해결되지 않아요: ${titles}.`,
+  tooSmall: (nodes) => `노드 ${nodes}개는 비어 있어도 이 파드보다 작아요.`,
   early: '1.19 이하의 문구예요. 그때는 자리를 먼저, 테인트를 나중에 확인했어요.',
   unsure: '1.20 이후의 순서예요. 그 전에는 자리를 먼저, 테인트를 나중에 확인했어요.',
   earlier: (count) => `메시지 ${count}개 중 마지막 것이에요.`,
