@@ -20,7 +20,8 @@ import { readLine } from '../components/scheduler/pending/failedLine';
 import { meaningOf } from '../components/scheduler/pending/knownReasons';
 import type { Change } from '../components/scheduler/pending/menders';
 import {
-  answerTexts, canEvictionHelp,
+  answerTexts,
+  canEvictionHelp,
   FULL_DUMP,
   printBetween,
   SHORT_DUMP,
@@ -223,7 +224,11 @@ function explainLine(text: string, json: boolean, io: Io): number {
     io.err(`this is no message of the scheduler; for a pod add --cluster DUMP\n\n${USAGE}`);
     return 2;
   }
-  const fragments = line.fragments.map((one) => ({ ...one, ...meaningOf(one, 'en'), evictionCanHelp: canEvictionHelp(line, one.id) }));
+  const fragments = line.fragments.map((one) => ({
+    ...one,
+    ...meaningOf(one, 'en'),
+    evictionCanHelp: canEvictionHelp(line, one.id),
+  }));
   const tail = line.tail.map((one) => ({ ...one, ...sayTail(one, 'en') }));
   const summary = sayLine(line, 'en').join(' ');
   const notes = [...sayLineNotes(line, 'en'), ...sayEviction(line, 'en')];

@@ -199,6 +199,7 @@ describe('the palette of the gallery', () => {
       'command/motion',
       'command/help',
       ...TERMS.map(({ name }) => `word/${name.en}`),
+      'pending',
     ]);
   });
 });

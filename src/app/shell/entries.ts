@@ -27,16 +27,15 @@ import { typedEntries } from './typed';
 export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): readonly Entry[] {
   const { place, run, instant } = state;
   const current = place.page === 'stage' && place.route.kind === 'scenario' ? place.route.id : null;
-  const scenarios = [
-    ...scenarioEntries(catalogue, current),
-    ...(place.page === 'pending' ? [] : [pendingEntry]),
-  ];
+  const scenarios = scenarioEntries(catalogue, current);
+  const tools = place.page === 'pending' ? [] : [pendingEntry];
   if (place.page !== 'stage' || run === null)
     return [
       ...scenarios,
       ...viewEntries(state),
       ...commandEntries(state),
       ...wordEntries(catalogue),
+      ...tools,
     ];
   return [
     ...entityEntries(state),
@@ -48,6 +47,7 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
     ...viewEntries(state),
     ...scenarios,
     ...wordEntries(catalogue),
+    ...tools,
   ];
 }
 

@@ -48,8 +48,13 @@ test.each([
 });
 
 test('too little room where eviction is hopeless is a node that is too small', () => {
-  const line = read('0/2 nodes are available: 2 Insufficient cpu. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.');
-  expect(sayEviction(line, 'en')).toEqual(['2 nodes would be too small for it even when empty.', 'Eviction cannot mend: too little CPU free.']);
+  const line = read(
+    '0/2 nodes are available: 2 Insufficient cpu. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.',
+  );
+  expect(sayEviction(line, 'en')).toEqual([
+    '2 nodes would be too small for it even when empty.',
+    'Eviction cannot mend: too little CPU free.',
+  ]);
 });
 
 test('a terminal may break it anywhere', () => {

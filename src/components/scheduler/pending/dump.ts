@@ -7,7 +7,7 @@ import { KINDS } from '../../apiserver/kinds';
 import { podKind } from '../../apiserver/kinds/podKind';
 import { SYSTEM_CLASSES } from '../../apiserver/kinds/priorityClassKind';
 import { decodeAs } from '../../apiserver/sim/decoding';
-import { EXPRESSION, expressionOf, type WrittenProfile } from '../configuration';
+import { EXPRESSION, expressionOf, type WrittenProfile } from '../schedulerConfig';
 import { faultsOfScheduler, scheduler, schedulerOf } from '../schema';
 import { piecesOf, plainText } from './dumpText';
 

@@ -11,7 +11,7 @@ import type {
   Taint,
 } from '../../../kube/types';
 import { SYSTEM_CLASSES } from '../../apiserver/kinds/priorityClassKind';
-import { DEFAULT_SCHEDULER, schedulerNameOf } from '../configuration';
+import { DEFAULT_SCHEDULER, schedulerNameOf } from '../schedulerConfig';
 import { UNSCHEDULABLE } from '../sim/plugins/nodeUnschedulable';
 import { checkable } from './diagnosis';
 import { allOf, type Dump } from './dump';

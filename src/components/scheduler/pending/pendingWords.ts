@@ -163,7 +163,10 @@ export function sayTail(
 }
 
 /** null = the words do not tell. */
-export function canEvictionHelp({ nodes, tail }: FailedLine, id: LineFragment['id']): boolean | null {
+export function canEvictionHelp(
+  { nodes, tail }: FailedLine,
+  id: LineFragment['id'],
+): boolean | null {
   const { hurdle, yields = false } = REASONS[id];
   if (hurdle === 'other' || id === 'company') return null;
   return yields && !tail.some((one) => one.id === 'hopeless' && one.count === nodes);
@@ -173,8 +176,13 @@ export function sayEviction(line: FailedLine, lang: Lang): string[] {
   const { fragments, tail, silent } = line;
   // Since 1.34 a node that is smaller than the request counts among the hopeless ones.
   const hopeless = tail.find(({ id }) => id === 'hopeless')?.count ?? 0;
-  const otherwise = fragments.reduce((sum, { id, count }) => sum + (REASONS[id].yields ? 0 : (count ?? 0)), silent);
-  const tooSmall = fragments.some(({ id }) => REASONS[id].hurdle === 'room') ? hopeless - otherwise : 0;
+  const otherwise = fragments.reduce(
+    (sum, { id, count }) => sum + (REASONS[id].yields ? 0 : (count ?? 0)),
+    silent,
+  );
+  const tooSmall = fragments.some(({ id }) => REASONS[id].hurdle === 'room')
+    ? hopeless - otherwise
+    : 0;
   const said = [true, false].flatMap((yields) => {
     const own = fragments.filter(({ id }) => canEvictionHelp(line, id) === yields);
     const titles = [...new Set(own.map((one) => lower(meaningOf(one, lang).title)))].join('; ');
