@@ -33,6 +33,8 @@ export interface Floor extends Named {
   readonly boxes: Shelf<Box>;
   /** Of the largest nodes. */
   readonly most: Extent;
+  /** The pod requests no memory, so that of others is nothing to it. */
+  readonly isFlat: boolean;
   readonly pods: number;
   readonly feasible: number;
 }
@@ -61,6 +63,7 @@ export function floorOf(found: Case): Floor {
     names: boxes.map(({ name }) => name).join('\n'),
     boxes: shelve(boxes),
     most: [most(0), most(1)],
+    isFlat: !requestsOf(found.pod).requests.memory,
     pods: sumOf(boxes, ({ tiles }) => tiles.length),
     feasible: boxes.filter(isFeasible).length,
   };
