@@ -30,7 +30,10 @@ export const Topology = memo(function Topology({
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const rule = tree.constraints[tree.shown];
   const line = tree.least + (rule?.maxSkew ?? 0);
-  const span = Math.max(isNarrow ? 5 : 10, tree.most + 1, line + 1);
+  const needed = Math.max(isNarrow ? 5 : 10, tree.most + 1, line + 1);
+  // A round number, so that one pod more does not move every bar.
+  const unit = 10 ** (String(needed).length - 1);
+  const span = Math.ceil(needed / unit) * unit;
   const share = (pods: number) => `${(100 * pods) / span}%`;
   const nameOf = ({ key, name }: Branch) => (key === '' ? name : `${shortKey(key)}=${name || '–'}`);
   const isOver = ({ skew }: Branch) => skew !== null && skew > (rule?.maxSkew ?? 0);
