@@ -1,5 +1,6 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
+import { keyOf } from '../../kube/api';
 import { connect } from '../../kube/client/apiClient';
 import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
@@ -11,7 +12,7 @@ import { NO_NODES } from './sim/nodeCache';
 import { compiled, fetchCel } from './sim/plugins/expression';
 import { schedulerProcess } from './sim/scheduler';
 import { NO_PODS } from './sim/schedulingQueue';
-import type { SchedulerState } from './types';
+import type { NodeScore, PluginScore, SchedulerState } from './types';
 
 /** kube-scheduler, as the simulation knows it. */
 export const scheduler: SimPart = {
@@ -35,11 +36,38 @@ export const scheduler: SimPart = {
     ...timeline.flatMap(({ expression }, i) => mistakesIn(expression, ['timeline', i])),
   ],
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeFrom: 'scheduler',
+  outcome: ({ world }) => ({
+    get scores() {
+      const states = [...world.entities].filter(([id]) => id.startsWith('scheduler/'));
+      const bindings = states.flatMap(([, { state }]) => [
+        ...(state as SchedulerState).bindings.values(),
+      ]);
+      return Object.fromEntries(
+        bindings.map(({ queued }) => [keyOf(queued.pod), pointsOf(queued.last?.scores ?? [])]),
+      );
+    },
+  }),
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('scheduler/')) yield [id, viewScheduler(id, slot.state as SchedulerState)];
   },
 };
+
+/** By node. `deciding` leaves out the plugins that give all nodes the same. */
+function pointsOf(scores: readonly NodeScore[]) {
+  const decides = ({ score }: PluginScore, i: number) =>
+    scores.some(({ plugins }) => plugins[i]?.score !== score);
+  return Object.fromEntries(
+    scores.map(({ node, total, plugins }) => {
+      const each = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
+      const deciding = plugins
+        .filter(decides)
+        .reduce((sum, one) => sum + one.score * one.weight, 0);
+      return [node, { total, deciding, ...Object.fromEntries(each) }];
+    }),
+  );
+}
 
 function mistakesIn(source: unknown, path: Refused['path']): Refused[] {
   const made = typeof source === 'string' ? compiled(source) : null;

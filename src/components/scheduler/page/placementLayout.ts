@@ -4,6 +4,7 @@ import { footOf } from './placementFoot';
 import {
   type Frame,
   frameOf,
+  isSpokenOf,
   isWaiting,
   type NodeBox,
   type PlacementInput,
@@ -14,7 +15,16 @@ import {
 import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from './placementMarks';
 import { knotOf, ropeMarks } from './placementRope';
 import { bySchedulers, byUse } from './placementUse';
-import { cpuOf, namesOf, needsOf, notesOf, sayNode, sayVerdict, texts } from './placementWords';
+import {
+  cpuOf,
+  namesOf,
+  needsOf,
+  notesOf,
+  sayNode,
+  sayPod,
+  sayVerdict,
+  texts,
+} from './placementWords';
 import { type Arrangement, inZones, spreadOut } from './placementZones';
 
 /** One instant of the placement figure. A new layer is a function from the frame to marks, and a line here. */
@@ -75,6 +85,11 @@ function turnOf({ boxes }: Frame, box: NodeBox): readonly [number, number] {
   return [end - 0.25 / boxes.length, end];
 }
 
+/** Sentences name the nodes that are drawn with their pods. */
+function nameSizeOf({ form, head, big, small }: Frame, { width }: NodeBox): number {
+  return form !== 'cards' && head >= 34 && width >= 400 ? big : small;
+}
+
 function nodeMark(frame: Frame, box: NodeBox): Mark {
   const { pad, head, small, form, lang } = frame;
   const { id, name, x, y, width, height } = box;
@@ -94,27 +109,38 @@ function nodeMark(frame: Frame, box: NodeBox): Mark {
     height,
     span: verdict === undefined ? [0, 1] : turnOf(frame, box),
     words: [
-      { ...line, text: name, x: pad, look: state === 'feasible' ? 'mono strong' : 'mono' },
+      {
+        ...line,
+        size: nameSizeOf(frame, box),
+        text: name,
+        x: pad,
+        look: state === 'feasible' ? 'mono strong' : 'mono',
+      },
       ...(form === 'cards' ? [] : [cpu]),
     ],
   };
 }
 
 /** What people have put on a node; what Kubernetes writes on every one is no news. */
-function tagMarks({ show, lang, pad, head, big, small }: Frame, box: NodeBox): Mark[] {
+function tagMarks(frame: Frame, box: NodeBox): Mark[] {
+  const { show, lang, pad, head, big, small, subject } = frame;
   const words = texts[lang];
-  const { metadata, spec } = box.node;
+  const { metadata, spec, status } = box.node;
+  const image = subject?.pod.spec.containers[0]?.image ?? '';
   const tags = [
     ...Object.entries(metadata.labels ?? {})
       .filter(([key]) => shortKey(key) === key)
       .map((pair) => ({ layer: 'labels', text: pair.join('='), does: words.label })),
+    ...(status.images ?? [])
+      .filter(({ names }) => names.includes(image))
+      .map(() => ({ layer: 'image', text: words.voices.image, does: words.hasImage(image) })),
     ...(spec.taints ?? []).map(({ key, value, effect }) => ({
       layer: effect === 'PreferNoSchedule' ? 'soft' : 'taints',
       text: `${shortKey(key)}${value ? `=${value}` : ''}:${effect}`,
       does: words.effects[effect],
     })),
   ].filter(({ layer }) => show.has(layer));
-  let x = box.x + 2 * pad + widthOf(box.name, small, 'mono');
+  let x = box.x + 2 * pad + widthOf(box.name, nameSizeOf(frame, box), 'mono');
   const room = box.x + box.width - x - 4 * small;
   const size =
     head >= 34 && widthOf(tags.map(({ text }) => `${text}  `).join(''), big, 'mono') <= room
@@ -236,8 +262,8 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
         y: y + Math.floor(i / columns) * (size.height + SEAM),
       };
       places.set(one.id, place);
-      if (needs.length === 0) return;
-      const words = form === 'cards' ? [] : podWords(frame, one, place, []);
+      if (needs.length === 0 || isWaiting(one)) return;
+      const words = form === 'cards' || party.length > 1 ? [] : podWords(frame, one, place, []);
       marks.push({
         ...place,
         key: `left ${one.pod.metadata.uid}`,
@@ -252,7 +278,10 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
       const words = [{ text: name, x: at, y: size.height / 2, size: big, look: 'strong' }];
       marks.push({ x, y, ...size, key: `name ${name}`, look: 'plain', layer: 'waiting', words });
     }
-    const top = y + Math.ceil(party.length / columns) * (size.height + SEAM) + (isNarrow ? 0 : 8);
+    const top =
+      y +
+      Math.ceil(party.length / columns) * (size.height + SEAM) +
+      (form === 'cards' && !isNarrow ? 12 : 0);
     const lines = needs.flatMap(({ title, items }) =>
       isNarrow
         ? wrapped(`${title}: ${items.join(', ')}`, small, width).map((text) => ({
@@ -267,14 +296,20 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
               .map((text) => ({ text, size: big, look: '' })),
           ],
     );
-    const step = isNarrow ? 15 : 28;
+    const step = isNarrow ? 15 : form === 'cards' ? 30 : 23;
+    // Between two pods a rule could be taken for that of either.
+    const indent = size.width + 12;
+    const isBeside =
+      form === 'rows' &&
+      party.length === 1 &&
+      lines.every((line) => indent + widthOf(line.text, line.size) <= width);
     const height = lines.length * step;
     const label = `${name}: ${needs.map(({ title, items, does }) => `${title} ${items.join(', ')}. ${texts[lang].does[does]}`).join(' ')}`;
     if (lines.length > 0)
       marks.push({
-        x,
-        y: top,
-        width,
+        ...(isBeside
+          ? { x: x + indent, y: y + Math.max(0, size.height - height) / 2, width: width - indent }
+          : { x, y: top, width }),
         height,
         key: label,
         look: 'plain',
@@ -283,7 +318,7 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
         words: lines.map((line, i) => ({ ...line, x: 0, y: (i + 0.5) * step })),
       });
     if (isNarrow) x += width;
-    else y = top + Math.max(height, 2 * step) + 12;
+    else y = top + Math.max(height, 2 * step) + 20;
   }
   return { places, marks };
 }
@@ -302,11 +337,14 @@ function podWords(
       ? []
       : fitted(notes, [small, 12], width - 2, { x, y: y + size * 0.58, look: 'middle' });
   const line = { x, y: y - note.length * small * 0.6, look: 'mono middle' };
-  return [...fitted(namesOf(one), [size, small], width - 4, line), ...note];
+  const names = [size, small].flatMap((own) =>
+    fitted(namesOf(one), [own], width - (own > 14 ? 16 : 4), line),
+  );
+  return [...names.slice(0, 1), ...note];
 }
 
 function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
-  const { metadata, spec } = one.pod;
+  const { metadata } = one.pod;
   const notes = notesOf(one, frame);
   const words = frame.form === 'cards' ? [] : podWords(frame, one, area, notes);
   if (frame.form === 'rope' && isWaiting(one) && words.length === 0)
@@ -317,11 +355,11 @@ function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
       size: frame.small,
       look: 'mono middle quiet',
     });
-  const label = texts[frame.lang].pod(metadata.name, cpuOf(one.requests.cpu), spec.nodeName ?? '');
+  const label = sayPod(one, frame.lang);
   return {
     ...area,
     key: metadata.uid,
-    look: `tenant${one.isNew ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
+    look: `tenant${isSpokenOf(frame, one) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
     layer: isWaiting(one) || !frame.show.has('pods') ? 'waiting' : 'pods',
     is: { entity: one.id, label },
     words,

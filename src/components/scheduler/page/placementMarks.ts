@@ -81,33 +81,31 @@ export function blend(from: readonly Mark[], to: readonly Mark[], share: number)
         : [];
     if (old === undefined) return { ...mark, opacity: within(mark.span ?? [HANDOVER, 1]) };
     const isThere = share >= (mark.span?.[0] ?? 1);
-    return moved(isThere ? mark : old, along([old, mark], share));
+    const now = isThere ? mark : old;
+    const words = (now.words ?? []).map((word, i) => {
+      const [a = word, b = word] = [old.words?.[i], mark.words?.[i]];
+      return { ...word, x: eased(a.x, b.x, share), y: eased(a.y, b.y, share) };
+    });
+    return { ...now, ...along([old, mark], share), words };
   });
   const staying = new Set(to.map(({ key }) => key));
   const going = from.filter(({ key, via }) => !staying.has(key) && via === undefined);
   const fading = going.map((mark) => ({
     ...mark,
-    opacity: 1 - within([0, mark.layer === 'pods' ? 1 : HANDOVER]),
+    opacity: 1 - within((mark.layer === 'asked' && mark.span) || [0, HANDOVER]),
   }));
   return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
 }
 
-/** What stands in its middle stays there while it grows. */
-function moved(mark: Mark, to: Area): Mark {
-  const [x, y] = [(to.width - mark.width) / 2, (to.height - mark.height) / 2];
-  const words = mark.words?.map((word) =>
-    word.look.includes('middle') ? { ...word, x: word.x + x, y: word.y + y } : word,
-  );
-  return { ...mark, ...to, ...(words && { words }) };
+function eased(from: number, to: number, part: number): number {
+  return from + (to - from) * part * part * (3 - 2 * part);
 }
 
 /** It slows down at each place. */
 function along(places: readonly [Area, ...Area[]], share: number): Area {
   const way = share * (places.length - 1);
   const [from = places[0], to = from] = places.slice(Math.floor(way));
-  const part = way % 1;
-  const at = (side: keyof Area) =>
-    from[side] + (to[side] - from[side]) * part * part * (3 - 2 * part);
+  const at = (side: keyof Area) => eased(from[side], to[side], way % 1);
   return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
 }
 

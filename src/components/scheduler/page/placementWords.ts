@@ -129,6 +129,17 @@ export function sayVerdict(refusal: PluginRefusal | undefined, { pods }: Cast, l
   return sayRefusal(refusal, lang);
 }
 
+/** For its card. Whoever sends a pod away writes on it why. */
+export function sayPod(
+  { pod: { metadata, spec, status }, requests }: StagedPod,
+  lang: Lang,
+): string {
+  const why = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.message;
+  return why === undefined
+    ? texts[lang].pod(metadata.name, cpuOf(requests.cpu), spec.nodeName ?? '')
+    : texts[lang].sentAway(metadata.name, why);
+}
+
 /** For its card: every reason, with the plugin that has found it. */
 export function sayNode(
   { name, allocatable, requested }: StagedNode,
@@ -183,6 +194,7 @@ export const texts = {
     pod: (name: string, cpu: string, node: string) =>
       `${name} requests ${cpu} and ${node === '' ? 'has no node' : `is on ${node}`}.`,
     promised: (used: string, all: string) => `${used} of ${all} are promised to pods.`,
+    sentAway: (name: string, why: string) => `${name} has to leave: “${why}”`,
     passes: 'no filter objects.',
     needs: 'needs',
     memory: (amount: string) => `${amount} memory`,
@@ -198,10 +210,10 @@ export const texts = {
     fits: 'fits',
     closed: 'closed (cordoned)',
     controlPlane: 'control plane only',
-    tainted: (key: string) => `taint ${key}`,
+    tainted: (key: string) => `tainted: ${key}`,
     free: (cpu: string) => `${cpu} free`,
     lacks: (label: string) => `no ${label}`,
-    runs: (app: string) => `runs ${app}`,
+    runs: (app: string) => `runs ${app} already`,
     label: 'a label. Pods can ask for nodes that have it.',
     effects: {
       NoSchedule: 'no new pod is placed here unless it tolerates this taint.',
@@ -229,6 +241,7 @@ export const texts = {
       room: 'points for the CPU and memory that would be left, from 0 to 100.',
       image: 'points for an image that need not be downloaded, from 0 to 100.',
     },
+    hasImage: (name: string) => `the pod’s program, ${name}, is on this node’s disk already.`,
     weighs: (weight: number) => `Its weight is ${weight}.`,
     sum: 'sum',
     sumOfShown: 'The sum of the lines above. “Numbers” has the points of all plugins.',
@@ -243,6 +256,7 @@ export const texts = {
     pod: (name: string, cpu: string, node: string) =>
       `${name}: ${cpu}를 요청했고 ${node === '' ? '아직 노드가 없어요' : `${node}에 있어요`}.`,
     promised: (used: string, all: string) => `${all} 중 ${used}가 파드에 약속돼 있어요.`,
+    sentAway: (name: string, why: string) => `${name} 파드는 떠나야 해요: “${why}”`,
     passes: '모든 필터를 통과해요.',
     needs: '필요한 것',
     memory: (amount: string) => `메모리 ${amount}`,
@@ -259,7 +273,7 @@ export const texts = {
     fits: '들어가요',
     closed: '닫힘 (cordon)',
     controlPlane: '컨트롤 플레인 전용',
-    tainted: (key: string) => `테인트 ${key}`,
+    tainted: (key: string) => `테인트: ${key}`,
     free: (cpu: string) => `${cpu} 남음`,
     lacks: (label: string) => `${label} 없음`,
     runs: (app: string) => `이미 ${app} 있음`,
@@ -290,6 +304,7 @@ export const texts = {
       room: '남게 될 CPU와 메모리를 보고 0점에서 100점을 줘요.',
       image: '내려받지 않아도 되는 이미지를 보고 0점에서 100점을 줘요.',
     },
+    hasImage: (name: string) => `파드의 프로그램(${name})이 이 노드의 디스크에 이미 있어요.`,
     weighs: (weight: number) => `가중치는 ${weight}배예요.`,
     sum: '합',
     sumOfShown: '위 줄들의 합이에요. 모든 플러그인의 점수는 “숫자”에 있어요.',
