@@ -57,6 +57,7 @@ const VISITS = [
   },
   // Home and a lesson that is only watched do nothing to a run.
   { name: 'verbs', test: /src\/scenario\/packing\.ts$/, priority: 2.5 },
+  { name: 'library-virtual', test: /node_modules\/@tanstack\//, priority: 2.5 },
   { name: 'Lesson', test: /app\/lesson\/LessonPage\.tsx$/, priority: 2 },
   {
     name: 'Stage',
@@ -76,6 +77,18 @@ const VISITS = [
     test: /components\/laboratory\/page\/(?:NoteIndex|CheckHistory|PbsExplorer|Twins|PlaneTable|OperationPart|LaboratoryCard)\.tsx$/,
     priority: 1,
   },
+];
+
+/** The same for the worker. Each group has what it imports and no earlier one has. */
+const THREADS = [
+  CEL,
+  { name: 'thread', test: /player\/worker\.ts$/ },
+  // Laboratories have members of etcd as well.
+  { name: 'members', test: /components\/etcd\/sim\/founding\.ts$/ },
+  ...['apiserver', 'scheduler', 'controllers', 'kubelet'].map((name) => ({
+    name,
+    test: new RegExp(`components/${name}/part\\.ts$`),
+  })),
 ];
 
 /** The document itself asks for the page's own code: its entry would do so one journey later. */
@@ -105,7 +118,7 @@ export default defineConfig({
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       output: {
-        codeSplitting: { groups: [CEL, { name: 'thread', test: /player\/worker\.ts$/ }] },
+        codeSplitting: { groups: THREADS },
         // `npm run size` asks whose they are.
         chunkFileNames: ({ facadeModuleId }) =>
           `assets/${/components\/(\w+)\/part\.ts$/.exec(facadeModuleId ?? '')?.[1] ?? '[name]'}-[hash].js`,

@@ -149,9 +149,10 @@ export async function partsOf(cluster: ClusterSpec, written: object = cluster): 
   return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
 }
 
-/** Fetches what all components answer when somebody looks closer. */
-export async function fetchAnswers(): Promise<readonly Answers[]> {
-  return Promise.all(COMPONENTS.flatMap(({ answers }) => answers?.() ?? []));
+/** Fetches what components answer when somebody looks closer: those of a cluster, or all. */
+export async function fetchAnswers(cluster?: ClusterSpec): Promise<readonly Answers[]> {
+  const lines = COMPONENTS.filter(({ isIn }) => cluster === undefined || isIn(cluster));
+  return Promise.all(lines.flatMap(({ answers }) => answers?.() ?? []));
 }
 
 /**

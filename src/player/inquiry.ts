@@ -50,7 +50,10 @@ export async function inquire(
   name: Inquiry,
   ask: Queries[Inquiry]['ask'],
 ): Promise<unknown> {
-  const components = await fetchAnswers();
+  // A lesson waits for its scenes, and so for no component that it does not have.
+  const components = await fetchAnswers(
+    name === 'scene' ? place.history.input.scenario.cluster : undefined,
+  );
   const own = inquiries[name as Own] as
     | ((place: Place, ask: unknown, components: Components) => unknown)
     | undefined;

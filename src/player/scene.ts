@@ -2,7 +2,6 @@ import type { Answers } from '../components/contract';
 import type { ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import { observe, pastFlight } from '../components/observe';
-import { figureOf } from '../components/panels';
 import type { FlightPattern, LessonStep, MomentRef } from '../scenario/types';
 import type { History } from './history';
 import { LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';
@@ -28,7 +27,7 @@ export function sceneOf(
   index: number,
   components: readonly Answers[],
 ): Scene | null {
-  const { lesson, figure } = history.input.scenario;
+  const { lesson, glides } = history.input.scenario;
   const step = lesson[index];
   if (step === undefined || step.scene === null) return null;
   const to = resolveMoment(history, step.stop);
@@ -65,7 +64,7 @@ export function sceneOf(
   return {
     ...rest,
     clauses: clauses.slice(0, inside.length),
-    ...(figureOf(figure ?? '')?.glides && { glides: clauses.filter((point) => point > 0) }),
+    ...(glides && { glides: clauses.filter((point) => point > 0) }),
     points: withObjects(history, points, components),
     moments: moments.map((moment) => moment?.at ?? null),
     wait: step.scene.wait,

@@ -1,4 +1,5 @@
 import { COMPONENTS, fetchAnswers } from '../components/list';
+import type { ClusterSpec } from '../components/spec';
 import { InProcessPlayer } from './inProcess';
 import type { Queries, QueryName } from './types';
 import { handedOver, lean, type Reply, type Request, Sender, type WireOpened } from './wire';
@@ -39,7 +40,8 @@ async function answer(request: Request): Promise<unknown> {
       return player.follow(request.done, request.now);
     case 'foresee':
       // The first picture of a lesson that is watched is an inquiry.
-      if (request.input.scenario.figure !== null) void fetchInquiries();
+      if (request.input.scenario.figure !== null)
+        void fetchInquiries(request.input.scenario.cluster);
       return player.foresee(request.input);
     case 'ping':
       return null;
@@ -59,6 +61,6 @@ async function fetchAhead(): Promise<void> {
   ]);
 }
 
-async function fetchInquiries(): Promise<void> {
-  await Promise.allSettled([fetchAnswers(), import('./inquiry'), import('./eventPace')]);
+async function fetchInquiries(cluster?: ClusterSpec): Promise<void> {
+  await Promise.allSettled([fetchAnswers(cluster), import('./inquiry'), import('./eventPace')]);
 }

@@ -1,4 +1,5 @@
 import { lanes, ownLanes } from '../components/list';
+import { figureOf } from '../components/panels';
 import { clusterOf } from '../components/schema';
 import type { RawDocument } from './schema';
 import type { BranchSpec, LessonStep, Scenario, UserAction, Variant } from './types';
@@ -32,6 +33,7 @@ export function normalise(raw: RawDocument): Scenario {
     expect: raw.expect as Scenario['expect'],
     lesson: raw.lesson.map((step, i) => stepOf(step, i, raw.lesson)),
     figure: raw.figure,
+    ...(figureOf(raw.figure ?? '')?.glides && { glides: true }),
     titles: Object.fromEntries(
       raw.cluster.clients.flatMap(({ name, title }) =>
         title === undefined ? [] : [[`client/${name}`, title]],

@@ -35,6 +35,8 @@ export interface Scenario {
   readonly lesson: readonly LessonStep[];
   /** What the lesson is drawn on, by its name in `components/panels.ts`; null = it is told beside the panels. */
   readonly figure: FigureName | null;
+  /** As its figure's record says: the worker, which cuts the scenes, knows no figures. */
+  readonly glides?: true;
   /** What the figure calls clients, by their entities; one that is absent goes by its name. */
   readonly titles: Readonly<Record<string, Bilingual>>;
   /** What stands behind the last step; null where the lesson has no scenes. */

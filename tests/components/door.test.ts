@@ -130,7 +130,9 @@ describe('what components name', () => {
 
   it('has a lane for every event', () => {
     const short = historyFor({ scenario: { ...laboratory, until: 600_000 }, seed: 1, actions: [] });
+    short.complete();
     for (const run of [...runs, short]) {
+      expect(run.length).toBeGreaterThan(0);
       const known = ['you', ...Object.keys(lanes()), ...ownLanes(run.input.scenario.cluster)];
       const told = new Set([...run.all()].map((event) => run.view(event).lane));
       expect(known).toEqual(expect.arrayContaining([...told]));
