@@ -193,5 +193,6 @@ closing:
       actions:
         - { do: delete, object: pod, selector: app=must }
     - label: { en: Put the label on node-2, ko: node-2에 라벨 붙이기 }
+      at: 55s
       actions:
         - { do: label, node: node-2, changes: [disk=ssd] }

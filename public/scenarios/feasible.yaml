@@ -219,8 +219,10 @@ closing:
     ko: 이 파드가 들어갈 노드를 하나 넣어 보세요.
   deeds:
     - label: { en: Add a node with 4 CPU, ko: CPU 4개 노드 넣기 }
+      at: 13s
       actions:
         - { do: restart, target: node-d1 }
     - label: { en: Add a node with 8 CPU, ko: CPU 8개 노드 넣기 }
+      at: 20s
       actions:
         - { do: restart, target: node-d2 }

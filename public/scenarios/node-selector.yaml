@@ -14,7 +14,8 @@ metadata:
   minutes: 3
 seed: 42
 until: 45s
-panels: [scheduler]
+# The challenge asks who stays on a node, which is no decision of the scheduler.
+panels: [cluster]
 cluster:
   etcd: { members: 1 }
   nodes:

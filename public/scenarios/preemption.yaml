@@ -171,6 +171,7 @@ closing:
     ko: "`preemptionPolicy: Never`인 `pay`를 하나 더 보내 보세요. 누가 나갈까요?"
   deeds:
     - label: { en: With Never, ko: Never로 보내기 }
+      at: 45s
       actions:
         - do: apply
           objects:
@@ -187,6 +188,7 @@ closing:
                 containers:
                   - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
     - label: { en: Without it, ko: 그냥 보내기 }
+      at: 45s
       actions:
         - do: apply
           objects:

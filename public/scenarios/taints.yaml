@@ -14,7 +14,8 @@ metadata:
   minutes: 4
 seed: 42
 until: 100s
-panels: [scheduler]
+# The challenge asks who stays on a node, which is no decision of the scheduler.
+panels: [cluster]
 cluster:
   etcd: { members: 1 }
   nodes:
