@@ -170,8 +170,7 @@ closing:
     en: "Send another `pay`, with `preemptionPolicy: Never`. Does anybody leave?"
     ko: "`preemptionPolicy: Never`인 `pay`를 하나 더 보내 보세요. 누가 나갈까요?"
   deeds:
-    - label: { en: With Never, ko: Never로 보내기 }
-      at: 45s
+    - label: { en: Send it, ko: 보내기 }
       actions:
         - do: apply
           objects:
@@ -185,17 +184,5 @@ closing:
               metadata: { name: pay-never }
               spec:
                 priorityClassName: polite
-                containers:
-                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-    - label: { en: Without it, ko: 그냥 보내기 }
-      at: 45s
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: pay-more }
-              spec:
-                priorityClassName: urgent
                 containers:
                   - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }

@@ -41,7 +41,7 @@ for (const id of WATCHED)
           // Answers are judged once the run has been asked.
           await page.evaluate(() => window.orrery?.settled());
           if (keys[step - 1] !== 'PageDown')
-            await expect(page.locator('.options.open')).toBeVisible();
+            await expect(page.locator('[data-option]:enabled').first()).toBeVisible();
           else if (Number(keys[step - 2]) > 0)
             await expect(page.locator('.option.was .verdict')).toBeVisible();
           for (const fault of await faultsOf(page)) faults.push(`step ${step}: ${fault}`);
@@ -55,9 +55,10 @@ for (const id of WATCHED)
 /** For each step the key that leads on. Of a choice it is the option whose reason needs the most room. */
 function keysThrough(id: string): readonly string[] {
   const { lesson } = parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8')) as {
-    lesson: { ask?: { options?: { because?: { en: string } }[] } }[];
+    lesson: { ask?: { kind: string; options?: { because?: { en: string } }[] } }[];
   };
   return lesson.map(({ ask }) => {
+    if (ask?.kind === 'entity') return '1';
     const lengths = ask?.options?.map(({ because }) => because?.en.length ?? 0);
     return lengths === undefined ? 'PageDown' : String(lengths.indexOf(Math.max(...lengths)) + 1);
   });

@@ -197,7 +197,6 @@ test.each([
   ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2'],
   ['affinity', 0, 'pods.labels.app=must.scheduled', 0],
   ['preemption', 0, 'events.reasons.Preempted.count', 1],
-  ['preemption', 1, 'objects.pods.default/pay-more.status.phase', 'Running'],
 ])('the challenge of %s, by button %i, ends with %s = %s', (id, button, path, value) => {
   const { scenario, runs, steps } = lessonOf(id);
   const deed = scenario.closing?.deeds[button] ?? expect.fail('there is no such button');
