@@ -76,6 +76,8 @@ const node = v.strictObject({
     ),
     '110',
   ),
+  /** What else it offers, by name: `nvidia.com/gpu`. */
+  resources: v.optional(v.record(v.string(), quantity), {}),
   labels: v.optional(labels, {}),
   /** Short for its label. */
   zone: v.optional(name),
@@ -127,15 +129,17 @@ export function kubeletsOf(
   const images = Object.fromEntries(
     Object.entries(known).map(([name, spec]) => [tableName(name), spec]),
   );
-  return raw.map(({ name, cpu, memory, pods, labels, zone, taints, images: pulled, later }) => ({
-    name,
-    images,
-    pulled,
-    joinsLater: later,
-    capacity: { cpu, 'ephemeral-storage': DISK, memory, pods },
-    labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
-    taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
-  }));
+  return raw.map(
+    ({ name, cpu, memory, pods, resources, labels, zone, taints, images: pulled, later }) => ({
+      name,
+      images,
+      pulled,
+      joinsLater: later,
+      capacity: { cpu, 'ephemeral-storage': DISK, ...resources, memory, pods },
+      labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
+      taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
+    }),
+  );
 }
 
 /** One way between two nodes of a zone, and between those of two zones. */
