@@ -45,14 +45,14 @@ const VISITS = [
   // With what home shares with the other pages, so that it fetches nothing of them.
   {
     name: 'page',
-    test: /app\/(?:main|shell\/(?:Announcer|Notice)|gallery\/claims)\.tsx?$|ui\/(?:Menu\.tsx|styles\/acting\.css)$/,
+    test: /app\/(?:main|shell\/Notice|gallery\/claims)\.tsx?$|ui\/(?:Menu\.tsx|styles\/acting\.css)$/,
     priority: 4,
   },
   // What Lesson and Explore have in common: whoever is in one of them fetches nothing of the other. Cards and
   // their reasons come with the first click.
   {
     name: 'shared',
-    test: /src\/ui\/(?![wW]hy|card|asking|axis)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$/,
+    test: /src\/ui\/(?![wW]hy|card|asking|axis)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|components\/(?:explanation|kubelet\/types)\.ts$/,
     priority: 3,
   },
   // Home and a lesson that is only watched do nothing to a run.
@@ -85,7 +85,7 @@ const THREADS = [
   { name: 'thread', test: /player\/worker\.ts$/ },
   // Laboratories have members of etcd as well.
   { name: 'members', test: /components\/etcd\/sim\/founding\.ts$/ },
-  ...['apiserver', 'scheduler', 'controllers', 'kubelet'].map((name) => ({
+  ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
     name,
     test: new RegExp(`components/${name}/part\\.ts$`),
   })),

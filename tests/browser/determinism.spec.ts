@@ -12,7 +12,7 @@ import type { TraceOf } from './support/traces';
  */
 test.describe.configure({ mode: 'default' });
 
-/** What Node made of every shipped scenario; `tests/scenario/hashes.test.ts` holds it to that. */
+/** What Node made of every shipped scenario; `tests/scenario/hashes.suite.ts` holds it to that. */
 const hashes: Record<string, Record<string, string>> = JSON.parse(
   readFileSync('tests/scenario/hashes.json', 'utf8'),
 );

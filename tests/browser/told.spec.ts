@@ -26,7 +26,7 @@ const LESSONS = readdirSync('public/scenarios')
 
 /**
  * Read from the first step to the last: the first lesson with each kind of question, and the first laboratory.
- * That all lessons can be told, with every seed and in both languages, `tests/scenario/lessons.test.ts` proves.
+ * That all lessons can be told, with every seed and in both languages, `tests/scenario/lessons.suite.ts` proves.
  */
 const READ = new Set(
   [...new Set(LESSONS.flatMap(({ kinds }) => kinds))].map(

@@ -1,7 +1,7 @@
 import type { HeadStart } from '../../player/headStart';
 import type { Scenario } from '../../scenario/types';
 import { later } from '../../ui/later';
-import type { Picture, Shelf } from './library';
+import type { Shelf } from './library';
 
 /** The files of public/scenarios, compiled to scenarios while building, each fetched only when it is opened. */
 
@@ -9,16 +9,11 @@ const folder = '../../../public/scenarios';
 const files = allLater(
   import.meta.glob<{ default: Scenario; headStart?: string }>('../../../public/scenarios/*.yaml'),
 );
-const pictures = allLater(
-  import.meta.glob<Picture>('../../../public/scenarios/*.yaml', {
-    query: '?picture',
-    import: 'default',
-  }),
-);
 /** Not by id: somebody's own document may have that of a shipped one. */
 const headStarts = new WeakMap<Scenario, string | Promise<HeadStart>>();
 const catalogue = later(() => import('./catalogue'));
-const texts = later(async () => allLater((await import('./written')).written));
+const texts = later(async () => allLater((await catalogue()).written));
+const pictures = later(async () => allLater((await catalogue()).pictures));
 
 export const shipped: Shelf = {
   entries: async () => (await catalogue()).catalogue,
@@ -28,7 +23,7 @@ export const shipped: Shelf = {
       headStarts.set(file.default, file.headStart);
     return file?.default ?? null;
   },
-  picture: async (id) => (await pictures[`${folder}/${id}.yaml`]?.()) ?? null,
+  picture: async (id) => (await (await pictures())[`${folder}/${id}.yaml`]?.()) ?? null,
   text: async (id) => (await (await texts())[`${folder}/${id}.yaml`]?.()) ?? null,
 };
 

@@ -2,6 +2,7 @@ import type { Note, SimEvent } from '../../kernel/types';
 import { isLeading } from '../../kube/client/leaderElection';
 import type { Described, Seen } from '../contract';
 import { describeApi, flightOfApi } from '../kubeTalk';
+import { schedulerNameOf, strategyOf } from './schedulerConfig';
 import type { QueuedPod, QueuedPodView, SchedulerState, SchedulerView } from './types';
 
 export const schedulerSeen: Seen = {
@@ -49,6 +50,9 @@ export function viewScheduler(id: string, state: SchedulerState): SchedulerView 
     status,
     isLeading: isLeading(state),
     configuration: state.file,
+    strategies: Object.fromEntries(
+      state.file.profiles.map((one) => [schedulerNameOf(one), strategyOf(one).type]),
+    ),
     cycle:
       cycle === null
         ? null

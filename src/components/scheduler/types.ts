@@ -8,7 +8,7 @@ import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { Values } from '../explanation';
-import type { Configuration } from './schedulerConfig';
+import type { Configuration, strategyOf } from './schedulerConfig';
 
 /** kube-scheduler: it finds a node for each pod that has none. */
 
@@ -365,6 +365,8 @@ export interface SchedulerView {
   readonly isLeading: boolean;
   /** As its file says. */
   readonly configuration: Configuration;
+  /** How NodeResourcesFit scores, by the names of its profiles. */
+  readonly strategies: Readonly<Record<string, ReturnType<typeof strategyOf>['type']>>;
   /** The pod that it looks for a node for; null = none. */
   readonly cycle: {
     readonly pod: string;

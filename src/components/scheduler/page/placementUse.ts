@@ -1,6 +1,5 @@
 import { milliValueOf } from '../../../kube/quantity';
 import type { StagedNode, StagedPod } from '../placement';
-import { schedulerNameOf, strategyOf } from '../schedulerConfig';
 import { isOver, isWaiting, SEAM, type Stage } from './placementFrame';
 import { type Area, fitted, type Mark, widthOf } from './placementMarks';
 import { cpuOf, sayNode, texts } from './placementWords';
@@ -198,9 +197,9 @@ export function bySchedulers(stage: Stage): Arrangement {
   const { room, isNarrow, nodes, pods, lang, big, small } = stage;
   const words = usageTexts[lang];
   const profiles = [...stage.instant.objects.values()].flatMap((one) =>
-    one.kind === 'scheduler' ? one.configuration.profiles : [],
+    one.kind === 'scheduler' ? Object.entries(one.strategies) : [],
   );
-  const tastes = new Map(profiles.map((one) => [schedulerNameOf(one), strategyOf(one).type]));
+  const tastes = new Map(profiles);
   const names = [...tastes.keys()].sort();
   const [gap, pad, tall, head] = isNarrow ? [6, 6, 38, 26] : [32, 12, 52, 42];
   const height = Math.min(room.height - 60, isNarrow ? 252 : 420);

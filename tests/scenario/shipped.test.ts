@@ -1,0 +1,4 @@
+// All of these look at the runs of all shipped scenarios. As one file they are in one process, which computes each once.
+import './hashes.suite';
+import './lessons.suite';
+import './scenes.suite';
