@@ -100,7 +100,7 @@ const OPENS = {
   ],
   'a cluster with Kubernetes': [
     components.filter((component) => component !== 'laboratory'),
-    ['Lesson', 'src/components/scheduler/page/PlacementFigure.tsx'], // the largest figure
+    ['Lesson', 'src/components/scheduler/page/placement/PlacementFigure.tsx'], // the largest figure
   ],
   'a laboratory': [
     ['laboratory', 'network'],

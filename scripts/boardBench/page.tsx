@@ -3,7 +3,7 @@ import '../../src/ui/styles/base.css';
 import '../../src/ui/styles/controls.css';
 import '../../src/ui/styles/fonts';
 import { createRoot } from 'react-dom/client';
-import BoardPanel from '../../src/components/scheduler/page/BoardPanel';
+import BoardPanel from '../../src/components/scheduler/page/board/BoardPanel';
 import { createOrreryStore } from '../../src/store/store';
 import { type Orrery, OrreryContext, useOrreryState } from '../../src/ui/orrery';
 

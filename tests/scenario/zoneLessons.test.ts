@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sharesOf } from '../../src/app/lesson/room';
 import { fetchAnswers } from '../../src/components/list';
-import { layoutPlacement } from '../../src/components/scheduler/page/placementLayout';
+import { layoutPlacement } from '../../src/components/scheduler/page/placement/placementLayout';
 import { answerOf, resolveMoment } from '../../src/player/lesson';
 import { Film } from '../../src/player/paced';
 import { Runs } from '../../src/player/runs';

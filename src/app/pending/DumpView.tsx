@@ -4,8 +4,8 @@ import {
   FailedMessage,
   type Link,
   useLink,
-} from '../../components/scheduler/page/FailedMessage';
-import { Matrix } from '../../components/scheduler/page/Matrix';
+} from '../../components/scheduler/page/board/FailedMessage';
+import { Matrix } from '../../components/scheduler/page/board/Matrix';
 import type { Diagnosis } from '../../components/scheduler/pending/diagnosis';
 import { recognise } from '../../components/scheduler/pending/failedLine';
 import { meaningOf } from '../../components/scheduler/pending/knownReasons';

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { besideEnd, sharesOf } from '../../../src/app/lesson/room';
 import { answers } from '../../../src/components/scheduler/inquiries';
-import type { PlacementInput } from '../../../src/components/scheduler/page/placementFrame';
-import { layoutPlacement } from '../../../src/components/scheduler/page/placementLayout';
+import type { PlacementInput } from '../../../src/components/scheduler/page/placement/placementFrame';
+import { layoutPlacement } from '../../../src/components/scheduler/page/placement/placementLayout';
 import {
   type Area,
   blend,
   type Mark,
   widthOf,
-} from '../../../src/components/scheduler/page/placementMarks';
-import { numbersOf } from '../../../src/components/scheduler/page/placementWords';
+} from '../../../src/components/scheduler/page/placement/placementMarks';
+import { numbersOf } from '../../../src/components/scheduler/page/placement/placementWords';
 import { answerOf } from '../../../src/player/lesson';
 import { Film } from '../../../src/player/paced';
 import { Runs } from '../../../src/player/runs';

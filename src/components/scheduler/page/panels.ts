@@ -15,7 +15,7 @@ export const board = panel({
     close: { en: 'Close the scheduler’s board', ko: '스케줄러 보드 닫기' },
     words: 'pending filter score queue packing topology 필터 점수 큐 토폴로지',
   },
-  load: () => import('./BoardPanel'),
+  load: () => import('./board/BoardPanel'),
 });
 
 /** Pods that look for a node, nodes that say why not, and the points of those that could. */
@@ -61,6 +61,6 @@ export const placement = figure({
   ],
   asks: 'below',
   glides: true,
-  load: () => import('./PlacementFigure'),
-  numbers: async () => (await import('./placementWords')).numbersOf,
+  load: () => import('./placement/PlacementFigure'),
+  numbers: async () => (await import('./placement/placementWords')).numbersOf,
 });

@@ -1,4 +1,4 @@
-import type { Wording } from '../types';
+import type { Wording } from '../../types';
 import { isWaiting, type Stage } from './placementFrame';
 import { type Mark, widthOf } from './placementMarks';
 import { texts } from './placementWords';

@@ -1,4 +1,4 @@
-import type { Sheet } from '../sheet';
+import type { Sheet } from '../../sheet';
 
 /** As kubectl has it: the default namespace goes without saying. */
 export function podName(key: string): string {

@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import type { Box, Extent, Floor } from '../nodeViews';
+import type { Box, Extent, Floor } from '../../nodeViews';
 
 /**
  * Nodes as boxes, all to one scale: width is cpu, height is memory. Pods stand corner to corner, so that what is left

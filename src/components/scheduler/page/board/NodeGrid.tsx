@@ -3,8 +3,8 @@
 import './verdicts.css';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react';
-import { stepOf } from '../../../ui/arrows';
-import { useSize } from '../../../ui/size';
+import { stepOf } from '../../../../ui/arrows';
+import { useSize } from '../../../../ui/size';
 
 /** What the board's tables share: one Tab stop, arrows from cell to cell, and of many rows only those in view. */
 

@@ -1,8 +1,16 @@
 import { memo, useMemo, useState } from 'react';
-import type { Lang } from '../../../store/view';
-import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../refusalWords';
-import { itemAt, namesOf, type Row, type Sheet, sheetOf, type Verdict, verdictOf } from '../sheet';
-import type { NodeScore, Review } from '../types';
+import type { Lang } from '../../../../store/view';
+import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../../refusalWords';
+import {
+  itemAt,
+  namesOf,
+  type Row,
+  type Sheet,
+  sheetOf,
+  type Verdict,
+  verdictOf,
+} from '../../sheet';
+import type { NodeScore, Review } from '../../types';
 import { counts, type Link, letterOf } from './FailedMessage';
 import { matrixTexts } from './matrixTexts';
 import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';

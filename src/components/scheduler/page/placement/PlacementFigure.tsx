@@ -1,7 +1,7 @@
 import './placement.css';
 import { type PointerEvent, useState } from 'react';
-import { Drawing } from '../../../ui/Drawing';
-import type { FigureProps } from '../../panel';
+import { Drawing } from '../../../../ui/Drawing';
+import type { FigureProps } from '../../../panel';
 import { zoomOf } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
 import { blend, drawPlacement } from './placementMarks';

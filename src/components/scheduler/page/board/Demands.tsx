@@ -1,14 +1,14 @@
-import { requirementsOf } from '../../../kube/labelSelectors';
+import { requirementsOf } from '../../../../kube/labelSelectors';
 import type {
   NodeSelectorTerm,
   Pod,
   PodAffinity,
   PodAffinityTerm,
   Requirement,
-} from '../../../kube/types';
-import type { Lang } from '../../../store/view';
-import { printAmount, refusalTexts, shortKey } from '../refusalWords';
-import { requestsOf } from '../sim/podRequests';
+} from '../../../../kube/types';
+import type { Lang } from '../../../../store/view';
+import { printAmount, refusalTexts, shortKey } from '../../refusalWords';
+import { requestsOf } from '../../sim/podRequests';
 import { boardTexts } from './boardTexts';
 
 interface DemandsProps {

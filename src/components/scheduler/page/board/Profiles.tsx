@@ -1,9 +1,9 @@
 import { memo, useState } from 'react';
-import type { Lang } from '../../../store/view';
-import type { Comparison } from '../nodeViews';
-import { sayRefusal } from '../refusalWords';
-import { itemAt } from '../sheet';
-import type { NodeReview } from '../types';
+import type { Lang } from '../../../../store/view';
+import type { Comparison } from '../../nodeViews';
+import { sayRefusal } from '../../refusalWords';
+import { itemAt } from '../../sheet';
+import type { NodeReview } from '../../types';
 import { boardTexts } from './boardTexts';
 import { ScoreBar, ScoreLegend, ScoreTable } from './Matrix';
 import { matrixTexts } from './matrixTexts';

@@ -11,10 +11,10 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { Lang } from '../../../store/view';
-import type { Box, Extent, Floor } from '../nodeViews';
-import { printAmount, sayRefusal } from '../refusalWords';
-import { itemAt, namesOf } from '../sheet';
+import type { Lang } from '../../../../store/view';
+import type { Box, Extent, Floor } from '../../nodeViews';
+import { printAmount, sayRefusal } from '../../refusalWords';
+import { itemAt, namesOf } from '../../sheet';
 import { boardTexts, podName } from './boardTexts';
 import { bringIntoView, FEW, moved, useLetters } from './NodeGrid';
 import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';

@@ -1,8 +1,8 @@
-import type { NodeSelectorTerm, PodAffinityTerm, PodSpec } from '../../../kube/types';
-import type { NumbersOf } from '../../panel';
-import type { StagedNode, StagedPod } from '../placement';
-import { distinctRefusals, printAmount, sayRefusal, shortKey } from '../refusalWords';
-import type { NodeReview, PluginRefusal } from '../types';
+import type { NodeSelectorTerm, PodAffinityTerm, PodSpec } from '../../../../kube/types';
+import type { NumbersOf } from '../../../panel';
+import type { StagedNode, StagedPod } from '../../placement';
+import { distinctRefusals, printAmount, sayRefusal, shortKey } from '../../refusalWords';
+import type { NodeReview, PluginRefusal } from '../../types';
 import { type Cast, castOf, isWaiting, type Stage } from './placementFrame';
 
 /** What stands in the placement figure, in the words of somebody who has never seen a manifest. */

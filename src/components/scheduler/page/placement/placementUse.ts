@@ -1,5 +1,5 @@
-import { milliValueOf } from '../../../kube/quantity';
-import type { StagedNode, StagedPod } from '../placement';
+import { milliValueOf } from '../../../../kube/quantity';
+import type { StagedNode, StagedPod } from '../../placement';
 import { isOver, isWaiting, SEAM, type Stage } from './placementFrame';
 import { type Area, fitted, type Mark, widthOf } from './placementMarks';
 import { cpuOf, sayNode, texts } from './placementWords';

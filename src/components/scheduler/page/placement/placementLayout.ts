@@ -1,5 +1,5 @@
-import type { StagedPod } from '../placement';
-import { shortKey } from '../refusalWords';
+import type { StagedPod } from '../../placement';
+import { shortKey } from '../../refusalWords';
 import { footOf } from './placementFoot';
 import {
   type Frame,

@@ -1,5 +1,5 @@
-import type { StagedPod } from '../placement';
-import type { PluginScore } from '../types';
+import type { StagedPod } from '../../placement';
+import type { PluginScore } from '../../types';
 import { type Frame, isWaiting, type NodeBox } from './placementFrame';
 import type { Area, Mark } from './placementMarks';
 import { texts } from './placementWords';

@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import { attrs, layer, say } from '../../../ui/svg';
+import { attrs, layer, say } from '../../../../ui/svg';
 
 /**
  * The placement figure is a flat list of marks, the lowest first. A layout knows one instant and no motion: marks that

@@ -1,6 +1,6 @@
 import './verdicts.css';
 import { useMemo, useState } from 'react';
-import type { Fragment, Wording } from '../types';
+import type { Fragment, Wording } from '../../types';
 
 /** What ties a message to whatever shows its nodes: a fragment lights the nodes that it counts, a node its fragments. */
 export interface Link {

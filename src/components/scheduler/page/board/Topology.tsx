@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
-import type { Lang } from '../../../store/view';
-import type { Branch, Tree } from '../nodeViews';
-import { sayRefusal, shortKey } from '../refusalWords';
-import { itemAt } from '../sheet';
+import type { Lang } from '../../../../store/view';
+import type { Branch, Tree } from '../../nodeViews';
+import { sayRefusal, shortKey } from '../../refusalWords';
+import { itemAt } from '../../sheet';
 import { boardTexts } from './boardTexts';
 import { type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
 
