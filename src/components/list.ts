@@ -140,10 +140,18 @@ function isKubernetes({ kube }: ClusterSpec): boolean {
   return kube !== null;
 }
 
+const fetched = new Map<() => Promise<unknown>, unknown>();
+
+/** Each question asks for these modules, and `import()` takes its time even for one that is there. */
+async function once<T>(load: () => Promise<T>): Promise<T> {
+  if (!fetched.has(load)) fetched.set(load, await load());
+  return fetched.get(load) as T; // it was put there under its loader
+}
+
 /** Fetches the components of a run; `written` = all that may be done in it, its settings included. */
 export async function partsOf(cluster: ClusterSpec, written: object = cluster): Promise<Parts> {
   const parts = await Promise.all(
-    COMPONENTS.filter(({ isIn }) => isIn(cluster)).map(({ part }) => part()),
+    COMPONENTS.filter(({ isIn }) => isIn(cluster)).map(({ part }) => once(part)),
   );
   await Promise.all(parts.map((part) => part.prepare?.(written)));
   return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
@@ -152,7 +160,7 @@ export async function partsOf(cluster: ClusterSpec, written: object = cluster): 
 /** Fetches what components answer when somebody looks closer: those of a cluster, or all. */
 export async function fetchAnswers(cluster?: ClusterSpec): Promise<readonly Answers[]> {
   const lines = COMPONENTS.filter(({ isIn }) => cluster === undefined || isIn(cluster));
-  return Promise.all(lines.flatMap(({ answers }) => answers?.() ?? []));
+  return Promise.all(lines.flatMap(({ answers }) => (answers === null ? [] : once(answers))));
 }
 
 /**

@@ -42,6 +42,8 @@ const WHOLE_WITHIN = 40;
 const WAIT_MILLIS_MAX = 250;
 const REPORT_MILLIS = 100;
 
+let inquiry: typeof import('./inquiry') | undefined;
+
 /** The reference player: everything happens in the caller's own thread. */
 export class InProcessPlayer implements Player {
   private runs: Runs | null = null;
@@ -133,9 +135,9 @@ export class InProcessPlayer implements Player {
       | undefined;
     if (everyday !== undefined) return everyday(ask);
     const place = this.place();
-    const { inquire } = await import('./inquiry');
+    inquiry ??= await import('./inquiry');
     // Whatever is not asked every day is an inquiry.
-    return inquire(place, name as Inquiry, ask) as Promise<Queries[Q]['answer']>;
+    return inquiry.inquire(place, name as Inquiry, ask) as Promise<Queries[Q]['answer']>;
   }
 
   async follow(done: readonly UserAction[], now: number): Promise<void> {

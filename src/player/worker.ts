@@ -58,6 +58,7 @@ async function fetchAhead(): Promise<void> {
     ...COMPONENTS.map(({ part }) => part()),
     fetchInquiries(),
     import('../components/scheduler/board'),
+    import('../components/scheduler/sim/cel'),
   ]);
 }
 

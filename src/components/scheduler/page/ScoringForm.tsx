@@ -1,5 +1,6 @@
 import { type FormEvent, useEffect, useId, useState } from 'react';
 import { obstacleToActing } from '../../../store/acting';
+import { later } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import {
   EXPRESSION,
@@ -103,13 +104,15 @@ export function ScoringForm({ target, profile }: { target: string; profile: Writ
 
 type Verdict = Mistake | 'sound' | 'awaited' | 'unfetched';
 
-/** The library comes with the first letter. */
+const fetchCel = later(() => import('../sim/cel'));
+
+/** The library comes with the first letter, if the page has not been idle before. */
 function useVerdict(source: string): Verdict {
   const [library, setLibrary] = useState<typeof import('../sim/cel') | 'awaited' | 'unfetched'>(
     'awaited',
   );
   useEffect(() => {
-    if (source !== '') import('../sim/cel').then(setLibrary, () => setLibrary('unfetched'));
+    if (source !== '') fetchCel().then(setLibrary, () => setLibrary('unfetched'));
   }, [source]);
   if (source === '') return 'sound';
   const made = typeof library === 'string' ? library : library.compile(source);
