@@ -95,7 +95,7 @@ lesson:
   - stop: { moment: both, plus: 10us }
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: "Their affinities differ: `must` requires it, `like` prefers it."
+      - en: "Their affinities differ: the pod `must` requires it, the pod `like` prefers it."
         ko: 어피니티가 달라요. `must`는 반드시, `like`는 되도록이에요.
         when: { moment: both, plus: 10us }
     noteRef: S4
@@ -114,13 +114,13 @@ lesson:
           because:
             en: Preferred only gives points.
             ko: preferred는 점수만 줘요.
-        - text: { en: Only `like`, ko: "`like`만" }
+        - text: { en: Only the pod `like`, ko: "`like`만" }
           if: { path: pods.labels.app=like.scheduled, equals: 1 }
   - stop: { moment: bound }
     answers: true
     lasts: 1400ms
     clauses:
-      - en: "`like` takes node-2, without an SSD."
+      - en: "The pod `like` takes node-2, without an SSD."
         ko: "`like`는 SSD가 없어도 node-2로 가요."
         when: { moment: bound }
     noteRef: S4
@@ -128,7 +128,7 @@ lesson:
     show: [nodes, pods, waiting, labels, rules, verdicts]
     lasts: 2s
     clauses:
-      - en: "`must` waits: one node has no room, the other no SSD."
+      - en: "The pod `must` waits: one node has no room, the other no SSD."
         ko: "`must`는 기다려요. 한쪽은 자리가 없고 다른 쪽은 SSD가 없어요."
         when: { moment: bound, plus: 100ms }
     noteRef: S4
@@ -140,7 +140,7 @@ lesson:
       - en: A place becomes free on node-1.
         ko: node-1에 자리가 나요.
         when: { moment: free }
-      - en: "`must` takes it."
+      - en: "The pod `must` takes it."
         ko: "`must`가 들어가요."
         when: { moment: placed }
     noteRef: S4
@@ -154,7 +154,7 @@ lesson:
     ask:
       kind: choice
       at: pods
-      question: { en: What does `must` do?, ko: "`must`는 어떻게 될까요?" }
+      question: { en: What happens to the pod `must`?, ko: "파드 `must`는 어떻게 될까요?" }
       options:
         - text: { en: It stays, ko: 그대로 돌아요 }
           if: { at: end, path: pods.nodes.node-1.ready, equals: 2 }
@@ -186,10 +186,10 @@ closing:
     en: Both rules are read once, when the pod is placed.
     ko: 두 규칙 모두 배치할 때 한 번만 봐요.
   challenge:
-    en: Delete `must`. Where does its replacement go?
+    en: Delete the pod `must`. Where does its replacement go?
     ko: "`must`를 지워 보세요. 새로 만들면 어디로 갈까요?"
   deeds:
-    - label: { en: Delete must, ko: must 지우기 }
+    - label: { en: Delete the pod, ko: must 지우기 }
       actions:
         - { do: delete, object: pod, selector: app=must }
     - label: { en: Put the label on node-2, ko: node-2에 라벨 붙이기 }

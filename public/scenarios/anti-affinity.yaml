@@ -135,8 +135,8 @@ closing:
     ko: 필수 안티어피니티는 레플리카를 서로 다른 노드에 둬요. 노드가 모자라면 남은 것은 Pending이에요.
   note: S5
   card:
-    en: With two nodes a third replica would wait.
-    ko: 노드가 둘이면 세 번째 레플리카는 기다려요.
+    en: "The field is podAntiAffinity. Its topologyKey says what is not shared: here the node."
+    ko: "필드 이름은 podAntiAffinity예요. 떨어질 단위는 topologyKey로 정해요. 여기서는 노드예요."
   challenge:
     en: Now change the image. Why does the update never end?
     ko: 이제 이미지를 바꿔 보세요. 업데이트가 왜 끝나지 않을까요?

@@ -156,8 +156,8 @@ closing:
     en: "Often a profile of the default scheduler is enough."
     ko: "기본 스케줄러의 프로필로 충분할 때가 많아요."
   challenge:
-    en: "Let both go for the last free CPU."
-    ko: "마지막 남은 CPU를 둘이 함께 노리게 해 보세요."
+    en: "One CPU is left. What if both schedulers give it away at once?"
+    ko: "하나 남은 CPU를 두 스케줄러가 동시에 내주면 어떻게 될까요?"
   deeds:
     - label: { en: "One pod for each, at once", ko: "동시에 파드 하나씩 주기" }
       actions:

@@ -123,27 +123,18 @@ lesson:
     ask:
       kind: choice
       at: nodes
-      question: { en: How many will remain?, ko: 몇 개가 남을까요? }
+      question:
+        en: node-c1 has room, but no SSD. What becomes of it?
+        ko: 자리는 있고 SSD만 없는 node-c1은요?
       facts: { left: { field: feasible, of: chosen } }
       options:
-        - text:
-            en: One, the best
-            ko: 가장 좋은 하나
-          if: { fact: left, equals: 1 }
+        - text: { en: It stays in as second choice, ko: 차선책으로 남아요 }
+          if: { fact: left, above: 3 }
           because:
-            en: "First only: who can? The best comes later."
-            ko: 먼저 되는 곳만 가려요. 가장 좋은 곳은 나중이에요.
-        - text:
-            en: Three, which meet every need
-            ko: 조건이 다 맞는 세 개
+            en: The pod needs `disk=ssd`. One unmet need is enough.
+            ko: "`disk=ssd`가 필요해요. 하나만 어긋나도 빠져요."
+        - text: { en: It is ruled out, ko: 후보에서 빠져요 }
           if: { fact: left, equals: 3 }
-        - text:
-            en: Seven, those with room
-            ko: 자리가 있는 일곱 개
-          if: { fact: left, equals: 7 }
-          because:
-            en: Room is one question of several.
-            ko: 자리는 여러 질문 중 하나예요.
   # A search takes a millisecond. It is told in three steps, before its result is stored.
   - stop: { moment: chosen, plus: 10us }
     answers: true

@@ -149,8 +149,8 @@ closing:
     ko: 스케줄러는 누가 누구와 통신하는지 몰라요. 파드 어피니티로 알려 줘야 해요.
   note: S7
   card:
-    en: "Not by itself: labels and affinity have to say so."
-    ko: "저절로는 아니에요. 라벨과 어피니티로 알려 줘야 해요."
+    en: "Not by itself: it takes podAffinity, with the zone as topologyKey."
+    ko: "저절로는 아니에요. topologyKey가 존인 podAffinity가 필요해요."
   challenge:
     en: "Fill zone b, and make the preference a requirement."
     ko: "존 b를 채우고 바람을 필수로 바꿔 보세요."

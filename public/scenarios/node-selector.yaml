@@ -14,8 +14,7 @@ metadata:
   minutes: 3
 seed: 42
 until: 45s
-# The challenge asks who stays on a node, which is no decision of the scheduler.
-panels: [cluster]
+panels: [scheduler]
 cluster:
   etcd: { members: 1 }
   nodes:

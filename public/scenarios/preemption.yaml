@@ -114,8 +114,8 @@ lesson:
   - stop: { moment: marked }
     answers: true
     clauses:
-      - en: "`report`: nobody else matters so little and frees enough."
-        ko: 가장 덜 중요하면서 자리도 충분한 `report`예요.
+      - en: "The pod `report`: it has the lowest priority, and frees enough room."
+        ko: 우선순위가 가장 낮고 자리도 충분한 `report`예요.
         when: { moment: marked }
       - en: That is preemption.
         ko: 이것이 선점이에요.
@@ -154,7 +154,7 @@ lesson:
     clauses:
       - en: Now the new `report` waits.
         ko: 이제 새 `report`가 기다려요.
-      - en: Nobody matters less, so nobody makes room for it.
+      - en: No pod has a lower priority, so none makes room for it.
         ko: 덜 중요한 파드가 없으니 아무도 비켜 주지 않아요.
         when: { moment: bound, plus: 3s }
     noteRef: S1
@@ -164,8 +164,8 @@ closing:
     ko: 빈자리가 없으면 중요한 파드가 덜 중요한 파드를 밀어낼 수 있어요.
   note: S1
   card:
-    en: If none is feasible, the pod waits, or makes room.
-    ko: 피지블 노드가 없으면 기다리거나 자리를 만들어요.
+    en: "A pod gets its priority from the PriorityClass that it names."
+    ko: "우선순위는 파드에 적은 PriorityClass가 정해요."
   challenge:
     en: "Send another `pay`, with `preemptionPolicy: Never`. Does anybody leave?"
     ko: "`preemptionPolicy: Never`인 `pay`를 하나 더 보내 보세요. 누가 나갈까요?"

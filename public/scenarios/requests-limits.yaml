@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: requests-limits
-  title: { en: "Requests decide, limits do not", ko: "기준은 request" }
+  title: { en: "Requests and limits", ko: "request와 limit" }
   summary:
     en: The scheduler adds up requests. Neither real use nor limits count.
     ko: 스케줄러는 request를 더해요. 실제 사용량도 limit도 세지 않아요.
@@ -167,8 +167,8 @@ lesson:
       - en: "It fits: {free} was free."
         ko: "{free:이/가} 남아 있어서 들어가요."
         when: { moment: bound }
-      - en: "The scheduler never looked at the limit."
-        ko: "스케줄러는 limit을 보지 않았어요."
+      - en: "The limit only caps what it may use once it runs."
+        ko: "limit은 뜬 뒤에 쓸 양만 제한해요."
         when: { moment: runs }
     noteRef: S2
   - from: { moment: delete }
@@ -188,11 +188,11 @@ closing:
     ko: 스케줄러는 request를 더해요. 실제 사용량도 limit도 세지 않아요.
   note: S2
   card:
-    en: "Requests decide. Limits take no part."
-    ko: "request가 정해요. limit은 끼지 않아요."
+    en: "Requests decide. A limit acts later: beyond it a container is slowed (CPU) or killed (memory)."
+    ko: "배치는 request가 정해요. limit을 넘는 컨테이너는 느려지거나(CPU) 종료돼요(메모리)."
   challenge:
-    en: "Give every pod the request it really uses. “Packing” shows the room."
-    ko: "파드마다 실제로 쓰는 만큼만 요청하게 해 보세요. 남는 자리는 “빈자리”에서 보여요."
+    en: "Give every pod the request it really uses. How much becomes free?"
+    ko: "파드마다 실제로 쓰는 만큼만 요청하게 해 보세요. 자리가 얼마나 날까요?"
   deeds:
     - label: { en: "Replace the three large ones", ko: "큰 파드 셋 바꾸기" }
       actions:

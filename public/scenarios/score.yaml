@@ -196,8 +196,8 @@ closing:
     ko: 점수마다 가중치를 곱해 더해요. 합이 가장 큰 노드가 이겨요.
   note: S2
   card:
-    en: Points for room count requests. Limits take no part.
-    ko: 자리 점수는 request로 매겨요. limit은 끼지 않아요.
+    en: "Room is measured by requests, never by limits."
+    ko: "남은 자리는 limit이 아니라 request로 재요."
   challenge:
     en: At which weight does it tip?
     ko: 가중치가 얼마일 때 뒤집힐까요?

@@ -14,8 +14,7 @@ metadata:
   minutes: 4
 seed: 42
 until: 100s
-# The challenge asks who stays on a node, which is no decision of the scheduler.
-panels: [cluster]
+panels: [scheduler]
 cluster:
   etcd: { members: 1 }
   nodes:
@@ -91,7 +90,7 @@ figure: placement
 lesson:
   - from: { moment: close }
     stop: { moment: closed }
-    show: [nodes, pods, waiting, taints]
+    show: [nodes, pods, waiting, taints, soft]
     clauses:
       - en: node-2 needs a repair.
         ko: node-2는 수리가 필요해요.
@@ -115,7 +114,7 @@ lesson:
   - through: [{ moment: closed, plus: 10ms }]
     stop: { moment: closed, plus: 15s }
     answers: true
-    show: [nodes, pods, waiting, taints, later]
+    show: [nodes, pods, waiting, taints, soft, later]
     wait: 1600ms
     clauses:
       - en: They stay. This taint is read only when a pod is placed.
@@ -124,7 +123,7 @@ lesson:
     noteRef: S6
   - from: { moment: add }
     stop: { moment: chosen }
-    show: [nodes, pods, waiting, taints, verdicts]
+    show: [nodes, pods, waiting, taints, soft, verdicts]
     lasts: 3s
     clauses:
       - en: A newcomer would have room on node-2.
@@ -138,7 +137,7 @@ lesson:
     show: [nodes, pods, waiting, taints, soft, verdicts]
     lasts: 2600ms
     clauses:
-      - en: node-3 has a taint too, but only `PreferNoSchedule`.
+      - en: The taint of node-3 is only `PreferNoSchedule`.
         ko: node-3의 테인트는 `PreferNoSchedule`일 뿐이에요.
         when: { moment: chosen, plus: 10us }
       - en: Nothing else is free, so the pod goes there.
@@ -188,8 +187,8 @@ lesson:
         path: objects.pods.default/b.spec.tolerations.0.tolerationSeconds
         at: { moment: urgent }
     clauses:
-      - en: Pod `b` leaves when its {seconds} seconds are over.
-        ko: "`b`는 {seconds}초가 지나면 떠나요."
+      - en: Pod `b` leaves after {seconds} seconds, its `tolerationSeconds`.
+        ko: "`b`는 `tolerationSeconds`인 {seconds}초 뒤에 떠나요."
         when: { moment: over }
       - en: "`c` stays for good."
         ko: "`c`는 계속 남아요."

@@ -121,8 +121,8 @@ lesson:
       - en: "A zone with two pods goes dark."
         ko: "파드가 둘인 존이 꺼져요."
         when: { moment: dark }
-      - en: "Three go on serving."
-        ko: "셋은 계속 일해요."
+      - en: "The other three pods go on serving."
+        ko: "나머지 파드 셋은 계속 일해요."
         when: { moment: dark }
     noteRef: S7
   - from: { moment: repair }
@@ -172,8 +172,8 @@ closing:
     ko: 존에 나눠 두면 한 번의 장애로 다 잃지 않아요. maxSkew는 허용하는 차이예요.
   note: S8
   card:
-    en: "The rule places new pods; it never moves running ones."
-    ko: "새 파드에만 적용돼요. 도는 파드는 옮기지 않아요."
+    en: "The field is topologySpreadConstraints, with the zone as topologyKey. It never moves running pods."
+    ko: "필드는 topologySpreadConstraints, topologyKey는 존이에요. 도는 파드는 옮기지 않아요."
   challenge:
     en: "Turn zone a off and wait a minute. Do replacements start?"
     ko: "존 a를 끄고 일 분쯤 기다려 보세요. 대체 파드가 뜰까요?"

@@ -25,6 +25,8 @@ export interface Panel<Name extends string = string> extends Part {
   readonly foot?: Part;
   /** The panel that it takes turns with: a word beside the deeds leads from each to the other. */
   readonly insteadOf?: string;
+  /** It is this figure, live: the task of a lesson that is told on it opens here. Other runs have no word for it. */
+  readonly figure?: string;
   /** Whether this cluster has something for it to show. */
   readonly offered: (cluster: ClusterSpec) => boolean;
   /** How the palette offers it where the scenario does not name it; absent = it does not. */

@@ -6,13 +6,13 @@ import { raft, revisions, ring, store } from './etcd/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
-import { board, placement } from './scheduler/page/panels';
+import { board, picture, placement } from './scheduler/page/panels';
 
 /**
  * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;
  * the code of a panel is fetched when it is shown.
  */
-export const PANELS = [cluster, raft, network, laboratory, store, latency, board] as const;
+export const PANELS = [cluster, raft, network, laboratory, store, latency, board, picture] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];
 

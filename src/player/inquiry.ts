@@ -21,7 +21,7 @@ import { chainOf } from './causality';
 import type { History } from './history';
 import { answerOf } from './lesson';
 import { nextTask, type Place } from './runs';
-import { sceneOf } from './scene';
+import { sceneOf, sceneryOf } from './scene';
 import type { Arrived, Elsewhere, Queries } from './types';
 
 /**
@@ -40,6 +40,7 @@ type Own =
   | 'missed'
   | 'notes'
   | 'scene'
+  | 'scenery'
   | 'snapshot'
   | 'traceHash'
   | 'way';
@@ -52,7 +53,7 @@ export async function inquire(
 ): Promise<unknown> {
   // A lesson waits for its scenes, and so for no component that it does not have.
   const components = await fetchAnswers(
-    name === 'scene' ? place.history.input.scenario.cluster : undefined,
+    name === 'scene' || name === 'scenery' ? place.history.input.scenario.cluster : undefined,
   );
   const own = inquiries[name as Own] as
     | ((place: Place, ask: unknown, components: Components) => unknown)
@@ -118,6 +119,8 @@ const inquiries: {
         .map(({ about, data }) => ({ event: id, at, about, data })),
     ),
   scene: (place, { step }, components) => sceneOf(place, step, components),
+  scenery: (place, ask, components) =>
+    sceneryOf(place.history, ask.figure, components)(momentOf(place, ask)),
   snapshot(place, { entity }, components) {
     const actor = first(components, (one) => one.actor?.(place, entity));
     return actor === null

@@ -1,4 +1,4 @@
-import type { Answers } from '../components/contract';
+import type { Answers, Moment } from '../components/contract';
 import type { ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import { observe, pastFlight } from '../components/observe';
@@ -205,19 +205,26 @@ function withObjects(
   points: readonly Instant[],
   components: readonly Answers[],
 ): ScenePoint[] {
-  const { lesson, figure } = history.input.scenario;
-  const staging = { figure: figure ?? '', since: beginningOf(history, lesson, 0)?.step ?? 0 };
+  const sceneryAt = sceneryOf(history, history.input.scenario.figure ?? '', components);
   let before = new Map<string, ViewObject>();
   return points.map(({ at, step }) => {
     const world = history.worldAt(step);
     const seen = observe(world, at, (id) => history.event(id), history.watched);
     for (const [key, { kind }] of seen) if (kind === 'flight') seen.delete(key);
-    // The list has a kind of object for everything that a component shows.
-    for (const { scenery } of components)
-      for (const [key, object] of scenery?.({ history, world, at, step }, staging) ?? [])
-        seen.set(key, object as ViewObject);
+    for (const [key, object] of sceneryAt({ history, world, at, step })) seen.set(key, object);
     const changed = changes(before, seen);
     before = seen;
     return { at, step, changed };
   });
+}
+
+/** What a figure draws besides the objects of a frame. */
+export function sceneryOf(history: History, figure: string, components: readonly Answers[]) {
+  const since = beginningOf(history, history.input.scenario.lesson, 0)?.step ?? 0;
+  // The list has a kind of object for everything that a component shows.
+  return (moment: Moment) =>
+    components.flatMap(({ scenery }) => [...(scenery?.(moment, { figure, since }) ?? [])]) as [
+      string,
+      ViewObject,
+    ][];
 }

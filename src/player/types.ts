@@ -264,6 +264,11 @@ export interface Queries extends OfComponents {
   answer: { ask: { readonly step: number }; answer: QuestionAnswer | null };
   /** What a step of the lesson (counted from 0) shows; null = it is told without a scene, or its moments never came. */
   scene: { ask: { readonly step: number }; answer: Scene | null };
+  /** What a figure draws at the cursor besides the objects of the frame, by keys. */
+  scenery: {
+    ask: { readonly figure: string } & Elsewhere;
+    answer: readonly (readonly [string, ViewObject])[];
+  };
   /** The way here in short: two characters for each 24th of the events up to the cursor. */
   way: { ask: Record<never, never>; answer: { readonly way: string } };
   /** Where this replay leaves a way recorded elsewhere; null = it does not. */

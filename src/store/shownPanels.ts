@@ -20,9 +20,9 @@ export function shownPanels(state: Pick<State, 'place' | 'run' | 'view'>): reado
   return networkOpen ? [...named, 'network'] : named.filter((name) => name !== 'network');
 }
 
-/** The panel that takes turns with this one. */
-export function counterpartOf({ name, insteadOf }: Panel): Panel<PanelName> | undefined {
-  return PANELS.find((other) => other.name === insteadOf || other.insteadOf === name);
+/** Whether two panels have the same place, in which they take turns. */
+export function sharePlace(one: string, other: string): boolean {
+  return (panelOf(one)?.insteadOf ?? one) === (panelOf(other)?.insteadOf ?? other);
 }
 
 export type Staged = Pick<State, 'place' | 'run' | 'view'>;

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ChartView } from '../components/contract';
+import type { Side } from '../components/panel';
 import type { Queries, QueryName } from '../player/types';
 import { useOrrery, useOrreryState } from './orrery';
 
@@ -150,4 +151,30 @@ export function useLatest<Q extends QueryName>(
     inquire();
   }, [session, name, key]);
   return answer;
+}
+
+/** Milliseconds between two questions while the run plays. */
+const PLAYING = 250;
+
+export function useOtherBranch(side: Side) {
+  return useOrreryState(({ branches, beside }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  );
+}
+
+/** What a panel asks of its own branch. `isPast`: it has the same answer at every later moment. */
+export function useAsked<Q extends QueryName>(
+  name: Q,
+  ask: Queries[Q]['ask'] & object,
+  side: Side,
+  isPast = false,
+) {
+  const other = useOtherBranch(side);
+  const at = useOrreryState(({ beside }) => (other === undefined ? 0 : (beside?.at ?? 0)));
+  const moment = useOrreryState(({ instant }) =>
+    isPast ? 0 : other === undefined ? instant.step : at,
+  );
+  const key = JSON.stringify([useBranch(), other?.name, other?.actions.length, moment, ask]);
+  const where = other && { beside: { actions: other.actions, at } };
+  return useLatest(name, { ...ask, ...where }, key, useIsStill() ? 0 : PLAYING);
 }

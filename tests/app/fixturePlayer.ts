@@ -170,6 +170,7 @@ export class FixturePlayer implements Player {
       },
       schedulingSheet: null,
       schedulingFloor: null,
+      scenery: [],
       schedulingTree: null,
       schedulingComparison: null,
       view: { at: 0, step: 0, event: null, objects: [] },

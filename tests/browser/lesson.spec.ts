@@ -250,6 +250,7 @@ test('the end sets the note apart from its correction, and its task goes along i
 }) => {
   await toTheEndOf(page, 7, 'replicas-heal');
   await expect(page.locator('.end blockquote')).toHaveText(/with a mistake.*spare nodes ready.”$/);
+  await expect(page.locator('.end del')).toContainText('spare nodes');
   await expect(page.locator('.end .holds')).toHaveText('In fact');
   await page.getByRole('button', { name: 'Explore from here' }).click();
   await expect(page.locator('.challenge')).toContainText('Delete all three pods');
@@ -276,11 +277,15 @@ test('a task offers to play once something was done while time stands', async ({
   await expect(play).toBeHidden();
 });
 
-test('the board says that a kubelet has rejected the pod of a task', async ({ page }) => {
+test('picture and board say that a kubelet has rejected the pod of a task', async ({ page }) => {
   await open(page, '#/s/custom-scheduler?step=6&lang=en');
   await page.getByRole('button', { name: 'Explore from here' }).click();
   await page.getByRole('button', { name: 'One pod for each, at once' }).click();
+  await expect(page.locator('.placement')).toContainText('OutOfcpu');
+  await page.getByRole('button', { name: 'Show the scheduler’s board' }).click();
   await expect(page.locator('.board')).toContainText('OutOfcpu');
+  await page.getByRole('button', { name: 'picture', exact: true }).click();
+  await expect(page.locator('[data-panel]')).toHaveAttribute('data-panel', 'placement');
 });
 
 test('V unfolds the numbers behind the picture, Esc closes them, and a question hides them', async ({

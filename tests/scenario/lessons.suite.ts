@@ -189,3 +189,12 @@ test('lines of the study note that lessons point to are there', () => {
     ).toBe(true);
   }
 });
+
+test('words that are struck from the study note stand in it once, and are corrected', () => {
+  for (const { claim, wrong, margin } of chapters.flatMap(({ claims }) => claims)) {
+    if (wrong === undefined) continue;
+    expect(margin).not.toBeNull();
+    for (const lang of ['en', 'ko'] as const)
+      expect(claim[lang].split(wrong[lang])).toHaveLength(2);
+  }
+});

@@ -9,6 +9,7 @@ import { sceneOf } from '../../src/player/scene';
 import { lookUp, outcomeOf } from '../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../src/scenario/types';
 import { partsFor } from '../support/parts';
+import { taskPicture } from '../support/taskPicture';
 import { SHIPPED, told } from './shipped';
 
 /** Lessons about use, zones and schedulers: what they only claim is so, and their pictures say what their words do. */
@@ -22,7 +23,7 @@ function lesson(id: string) {
 
 function endOf(scenario: Scenario, actions: readonly UserAction[] = []) {
   const run = new Runs(scenario, scenario.seed, partsFor(scenario.cluster)).open(actions);
-  return outcomeOf(run.worldAt(run.length), run.watched);
+  return { ...outcomeOf(run.worldAt(run.length), run.watched), picture: taskPicture(run) };
 }
 
 const REFUSAL = 'events.reasons.FailedScheduling.message';
@@ -31,6 +32,7 @@ test.each([
   [
     'requests-limits',
     { 'pods.ready': 4, 'machines.node-1.cpu.requested': 0.82, 'machines.node-1.cpu.used': 0.82 },
+    /promised: 0.82 of 4/,
   ],
   [
     'near-data',
@@ -38,20 +40,27 @@ test.each([
       'pods.pending': 1,
       [REFUSAL]: expect.stringMatching(/1 .* pod affinity rules, 2 Insufficient cpu/),
     },
+    /Event of web-3/,
   ],
   [
     'zone-spread',
     { 'pods.pending': 2, [REFUSAL]: expect.stringMatching(/3 node.* topology spread/) },
+    /\|0 pods\|.*FailedScheduling/,
   ],
-  ['custom-scheduler', { 'pods.failed': 1, 'events.reasons.OutOfcpu.count': 1 }],
-  ['two-of-six', { 'pods.ready': 6, 'pods.nodes.node-3.ready': 2 }],
-])('the challenge of %s leads where it should', (id, wanted) => {
+  [
+    'custom-scheduler',
+    { 'pods.failed': 1, 'events.reasons.OutOfcpu.count': 1 },
+    /✗ .*-2: OutOfcpu/,
+  ],
+  ['two-of-six', { 'pods.ready': 6, 'pods.nodes.node-3.ready': 2 }, /(web.*){6}/],
+])('the challenge of %s leads where it should', (id, wanted, seen) => {
   const { scenario, history } = lesson(id);
   const end = resolveMoment(history, scenario.lesson.at(-1)?.stop ?? { at: 0 })?.at ?? 0;
   const done = scenario.closing?.deeds.flatMap(({ actions }) =>
     actions.map((action) => ({ at: end + 1, action })),
   );
   const outcome = endOf(scenario, done);
+  expect(outcome.picture).toMatch(seen);
   for (const [path, value] of Object.entries(wanted))
     expect(lookUp(outcome, path), path).toEqual(value);
 });

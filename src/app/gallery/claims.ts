@@ -10,6 +10,8 @@ interface Claim {
   /** The line in the note map. */
   readonly topic: Bilingual;
   readonly claim: Bilingual;
+  /** The words of the claim that are false; absent = none, or it is too simple as a whole. */
+  readonly wrong?: Bilingual;
   readonly margin: Bilingual | null;
 }
 interface Chapter {
@@ -58,6 +60,7 @@ const etcd: readonly Claim[] = [
       en: 'PACELC completes CAP: under a partition choose A or C, else choose latency or consistency. etcd is PC/EC and gives great weight to availability.',
       ko: 'PACELC는 분할이 없을 때 지연 시간과 일관성 중 무엇을 고르는지까지 말한다. etcd는 CP/EC이고 가용성을 크게 챙긴다.',
     },
+    wrong: { en: 'and gives great weight to availability', ko: '가용성을 크게 챙긴다' },
     margin: {
       en: 'PC/EC gives up availability and latency for consistency. E is the same system at times without a partition.',
       ko: 'PC/EC는 일관성을 위해 가용성과 지연 시간을 내줘요. E는 분할이 없을 때의 같은 시스템이에요.',
@@ -85,6 +88,7 @@ const apiserver: readonly Claim[] = [
       en: 'kube-apiserver lets one use the cluster’s API; every request passes it first and is then handed on.',
       ko: '모든 요청은 apiserver를 먼저 거쳐 다른 곳으로 전달된다.',
     },
+    wrong: { en: 'and is then handed on', ko: '다른 곳으로 전달된다' },
     margin: {
       en: 'It does not hand requests on: it stores the new state, and the others watch.',
       ko: '요청을 넘겨주지는 않아요. 새 상태를 저장하면 다른 쪽이 지켜보다가 알아채요.',
@@ -109,6 +113,7 @@ const scheduler: readonly Claim[] = [
       en: 'Filtering checks resource needs (cpu, memory, storage), where requests and limits come in; scoring then looks for the best of what is left.',
       ko: '필터링은 리소스 요구를 확인하고(request와 limit), 스코어링은 남은 노드 중 최적을 찾는다.',
     },
+    wrong: { en: 'and limits', ko: '와 limit' },
     margin: {
       en: 'Requests decide; limits do not take part.',
       ko: 'request가 정해요. limit은 끼지 않아요.',
@@ -121,6 +126,7 @@ const scheduler: readonly Claim[] = [
       en: 'nodeSelector: label nodes, name the label in the pod (listed under scoring).',
       ko: 'nodeSelector는 라벨로 노드를 지정한다(스코어링 항목).',
     },
+    wrong: { en: 'listed under scoring', ko: '스코어링 항목' },
     margin: { en: 'It is a filter.', ko: '필터예요.' },
   },
   {
@@ -148,6 +154,7 @@ const scheduler: readonly Claim[] = [
       en: 'Taint effects: NoSchedule keeps pods away; NoExecute schedules them but evicts; PreferNoSchedule keeps them away if possible. A toleration lets a pod run there nevertheless.',
       ko: 'taint 효과는 NoSchedule, NoExecute(뜨지만 축출), PreferNoSchedule이고 toleration이 있으면 뜬다.',
     },
+    wrong: { en: 'schedules them but', ko: '뜨지만' },
     margin: {
       en: 'NoExecute also blocks scheduling, and evicts what runs.',
       ko: 'NoExecute는 배치도 막고, 돌던 파드도 내보내요.',
@@ -160,6 +167,7 @@ const scheduler: readonly Claim[] = [
       en: 'Network topology is considered to improve bandwidth and latency, e.g. same subnet.',
       ko: '네트워크 토폴로지를 고려해 같은 서브넷에 배치한다.',
     },
+    wrong: { en: 'is considered', ko: '고려해 같은 서브넷에 배치한다' },
     margin: {
       en: 'Not by default: topology labels, affinity or an own plugin do it.',
       ko: '기본으로는 아니에요. 토폴로지 라벨과 어피니티, 또는 직접 만든 플러그인이 해요.',
@@ -192,6 +200,10 @@ const controllers: readonly Claim[] = [
     claim: {
       en: 'Replication controller: takes node states from the apiserver and keeps spare nodes ready.',
       ko: 'replication controller는 노드 상태를 받아 대기 노드를 준비한다.',
+    },
+    wrong: {
+      en: 'takes node states from the apiserver and keeps spare nodes ready',
+      ko: '노드 상태를 받아 대기 노드를 준비한다',
     },
     margin: {
       en: 'It keeps a number of pods; it prepares no nodes.',

@@ -62,6 +62,11 @@ function Buttons() {
   const isLast =
     useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
     useScreen((screen) => screen.step);
+  const step = useScreen((screen) => screen.step);
+  const hasNoNext = useOrreryState(
+    ({ run }) =>
+      run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1,
+  );
   const asked = useAsked();
   const isGuessed = useOrreryState(
     ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
@@ -86,8 +91,8 @@ function Buttons() {
       </button>
       <button
         type="button"
-        className={`btn next ${state === 'over' && !isAsking ? 'primary' : ''}`}
-        disabled={state === 'coming'}
+        className={`btn next ${state === 'over' && !isAsking && !hasNoNext ? 'primary' : ''}`}
+        disabled={state === 'coming' || (hasNoNext && state === 'over')}
         onClick={moves.next}
       >
         {isLast ? words.nextLesson : isAsking ? words.showMe : words.next}

@@ -3,6 +3,7 @@ import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 're
 import type { Size } from '../../components/panel';
 import { renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { Struck } from '../../ui/Struck';
 import { claimOf } from '../gallery/claims';
 import { nextLesson } from '../gallery/lessonPath';
 import type { CatalogueEntry } from '../gallery/library';
@@ -55,7 +56,9 @@ export function End({ stage, size, aside, onStill }: Props) {
         {claim !== null && (
           <blockquote>
             <h2>{isCorrected ? words.wrongNote : words.note}</h2>
-            <p>{words.quoted(claim.claim[lang])}</p>
+            <p>
+              <Struck text={words.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
+            </p>
           </blockquote>
         )}
         <h2 className="holds">{isCorrected ? words.inFact : words.adds}</h2>

@@ -5,6 +5,7 @@ import { type Store, select } from '../../store/store';
 import type { Orrery } from '../../ui/orrery';
 import { explore } from '../playback/depth';
 import { toLessonBefore } from '../playback/lessonSteps';
+import { fetchAnswer } from './questions';
 import type { Screen, Screening } from './screening';
 import { questionOf } from './segments';
 
@@ -42,7 +43,9 @@ export function createMoves(
     if (place.page !== 'lesson' || scenario === null) return;
     const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
     if (step > last) {
-      onEnd();
+      // Only a closing says that the next press leaves the lesson.
+      if (scenario.closing === null) screening.finish();
+      else onEnd();
       return;
     }
     const { isReturn: _before, ...rest } = place;
@@ -64,16 +67,29 @@ export function createMoves(
       : { ...guesses, ...Object.fromEntries(open.map((index) => [index, skipped])) };
   }
 
+  /** Guesses that the run was asked about: one that it cannot judge holds nobody up. */
+  const judged = new WeakSet<object>();
+
+  /** Whether this step has yet to mark the guess before it; if so, the run is asked. */
+  function awaitVerdict(step: number): boolean {
+    const guess = store.getState().guesses[step - 1];
+    if (guess?.state !== 'guessed' || guess.answer !== null || judged.has(guess)) return false;
+    void fetchAnswer(store, session, step - 1).then(() => judged.add(guess));
+    return true;
+  }
+
   return {
     next() {
       const step = stepNow();
       const { step: shown, state } = screen.getState();
       // Nobody means to leave a step before the lesson has appeared.
       if (state === 'coming') return;
-      const isAhead = questionOf(lessonOf()?.lesson[step]) !== null;
-      // A question is the next thing there is, also for somebody in a hurry.
+      const own = lessonOf()?.lesson[step];
+      const isUnmarked = own !== undefined && awaitVerdict(step);
+      const isAhead = isUnmarked || questionOf(own) !== null;
+      // A question or a verdict is the next thing there is, also for somebody in a hurry.
       if (isAhead && shown !== step) show(step, true);
-      else if (isAhead && state !== 'over') screening.finish();
+      else if (isUnmarked || (isAhead && state !== 'over')) screening.finish();
       else show(step + 1);
     },
     back() {
@@ -94,7 +110,8 @@ export function createMoves(
       if (shot === null) return;
       screening.pause();
       if (selection !== undefined) select(store, selectionOfName(selection));
-      explore(store, session, { step, at: shot.at, events: shot.step });
+      const isTask = selection === undefined && step === lessonOf()?.lesson.length;
+      explore(store, session, { step, at: shot.at, events: shot.step, isTask });
       address.keepMoment();
     },
   };

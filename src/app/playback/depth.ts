@@ -1,3 +1,4 @@
+import { PANELS } from '../../components/panels';
 import { hasScenes, lessonStepAt } from '../../store/steps';
 import type { Store } from '../../store/store';
 import type { Session } from './session';
@@ -10,15 +11,27 @@ interface Here {
   /** Virtual microseconds, and the events delivered by then. */
   readonly at: number;
   readonly events: number;
+  /** One sets out to do the lesson's task: its picture goes along, if a panel draws it. */
+  readonly isTask?: boolean;
 }
 
 /** Everything that there is to see of this instant, with the same thing selected. */
-export function explore(store: Store, session: Session, { step, at, events }: Here): void {
-  const { place } = store.getState();
+export function explore(store: Store, session: Session, { step, at, events, isTask }: Here): void {
+  const { place, run } = store.getState();
   if (place.page !== 'lesson') return;
   session.step({ at, step: events });
   const { route, explicit } = place;
-  store.setState({ place: { page: 'stage', route, explicit, notice: null, cameFrom: step } });
+  const own = isTask && PANELS.find(({ figure }) => figure === run?.input.scenario.figure);
+  store.setState({
+    place: {
+      page: 'stage',
+      route,
+      explicit,
+      notice: null,
+      cameFrom: step,
+      ...(own && { panels: [own.name] }),
+    },
+  });
 }
 
 /** Back to the step that is named, that one came from, or to the one that tells of this instant. */

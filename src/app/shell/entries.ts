@@ -7,7 +7,7 @@ import { obstacleToActing } from '../../store/acting';
 import { currentBranch } from '../../store/branches';
 import { PENDING } from '../../store/place';
 import { sceneOf } from '../../store/selectors';
-import { counterpartOf, namedPanels } from '../../store/shownPanels';
+import { namedPanels, sharePlace } from '../../store/shownPanels';
 import { hasScenes } from '../../store/steps';
 import { changeView, horizonOf, ownDeeds, type State, type Store } from '../../store/store';
 import type { Lang, Theme, View } from '../../store/view';
@@ -200,8 +200,7 @@ function showPanel(store: Store, name: PanelName, isShown: boolean): void {
     const { cluster } = run.input.scenario;
     const first = PANELS.filter((panel) => panel.offered(cluster)).slice(0, 1);
     const rest = others.length > 0 ? others : first.map((panel) => panel.name);
-    const replaced = PANELS.find((panel) => counterpartOf(panel)?.name === name);
-    const kept = rest.filter((other) => other !== replaced?.name);
+    const kept = rest.filter((other) => !sharePlace(other, name));
     return { place: { ...place, panels: isShown ? [...kept, name] : rest } };
   });
 }

@@ -1,6 +1,7 @@
 import { secondLang } from '../../store/view';
 import { useSay } from '../../ui/i18n';
 import { useOrreryState } from '../../ui/orrery';
+import { Struck } from '../../ui/Struck';
 import { claimOf } from '../gallery/claims';
 
 /** The study note's claim that this step shows, and what practice adds to it. */
@@ -13,9 +14,14 @@ export function NoteMargin({ code }: { code: string }) {
   return (
     <aside className="note-margin" data-note={claim.code}>
       <p>
-        <b>{say('note.says', { topic: claim.topic[lang] })}</b> {claim.claim[lang]}
+        <b>{say('note.says', { topic: claim.topic[lang] })}</b>{' '}
+        <Struck text={claim.claim[lang]} wrong={claim.wrong?.[lang]} />
       </p>
-      {other !== null && <p lang={other}>{claim.claim[other]}</p>}
+      {other !== null && (
+        <p lang={other}>
+          <Struck text={claim.claim[other]} wrong={claim.wrong?.[other]} />
+        </p>
+      )}
       {claim.margin !== null && (
         <p className="practice">
           <b>{say('note.margin')}</b> {claim.margin[lang]}

@@ -1,5 +1,7 @@
 import { memo } from 'react';
-import { counterpartOf, namedPanels, stagedPanels } from '../../store/shownPanels';
+import type { Panel } from '../../components/panel';
+import { PANELS, type PanelName } from '../../components/panels';
+import { namedPanels, sharePlace, stagedPanels } from '../../store/shownPanels';
 import { changeView } from '../../store/store';
 import { part } from '../../ui/later';
 import { InTurn, useOrrery, useOrreryState } from '../../ui/orrery';
@@ -16,7 +18,9 @@ export const StageTools = memo(function StageTools({ layout }: { layout: Layout 
     <InTurn value="page">
       <div className="stage-tools">
         {isLab ? <LabBar layout={layout} /> : <ActingBar />}
-        <CounterpartWord />
+        {PANELS.map((other) => (
+          <CounterpartWord key={other.name} other={other} />
+        ))}
         <NetworkWord />
       </div>
     </InTurn>
@@ -24,20 +28,20 @@ export const StageTools = memo(function StageTools({ layout }: { layout: Layout 
 });
 
 /** Puts in a panel's place the one that it takes turns with. */
-function CounterpartWord() {
+function CounterpartWord({ other }: { other: Panel<PanelName> }) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const other = useOrreryState((state) => {
+  const isOffered = useOrreryState((state) => {
     const staged = stagedPanels(state);
-    return staged.map(counterpartOf).find((one) => one !== undefined && !staged.includes(one));
+    if (other.figure !== undefined && other.figure !== state.run?.input.scenario.figure)
+      return false;
+    return !staged.includes(other) && staged.some(({ name }) => sharePlace(name, other.name));
   });
-  if (other === undefined) return null;
+  if (!isOffered) return null;
   const turn = () =>
     store.setState((state) => {
       const { place } = state;
-      const rest = namedPanels(state).filter(
-        (name) => name !== other.name && name !== counterpartOf(other)?.name,
-      );
+      const rest = namedPanels(state).filter((name) => !sharePlace(name, other.name));
       return place.page === 'stage'
         ? { place: { ...place, panels: [other.name, ...rest] } }
         : state;

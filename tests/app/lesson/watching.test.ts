@@ -20,9 +20,12 @@ const lesson = [
 const moving = sceneBy({ points: [0, 1], flights: [{ start: 0, end: 1 }], clauses: [0, 1] });
 const still = sceneBy({ points: [0] });
 
-function watched(scenes: readonly (Scene | null)[] = [still, moving, moving, moving]) {
+function watched(
+  scenes: readonly (Scene | null)[] = [still, moving, moving, moving],
+  closing: object | null = {},
+) {
   const store = createOrreryStore();
-  const scenario = { id: 'mine', lesson, closing: {} };
+  const scenario = { id: 'mine', lesson, closing };
   store.setState({
     place: {
       page: 'lesson',
@@ -49,7 +52,9 @@ function watched(scenes: readonly (Scene | null)[] = [still, moving, moving, mov
     },
   });
   let ended = 0;
-  const orrery = { store } as unknown as Orrery;
+  const waiting: ((answer: object | null) => void)[] = [];
+  const session = { query: () => new Promise((resolve) => waiting.push(resolve)) };
+  const orrery = { store, session } as unknown as Orrery;
   const moves = createMoves(orrery, screening, () => {
     ended += 1;
   });
@@ -67,6 +72,10 @@ function watched(scenes: readonly (Scene | null)[] = [still, moving, moving, mov
     screening,
     moves,
     arrive,
+    judge(answer: object | null) {
+      for (const tell of waiting) tell(answer);
+      return settle();
+    },
     shown: () => screening.screen.getState(),
     isTicking: () => due !== null,
     hasEnded: () => ended,
@@ -144,6 +153,33 @@ describe('a lesson', () => {
     expect(page.store.getState().guesses[1]).toMatchObject({ guess: { option: 1 } });
     page.moves.answer({ kind: 'choice', option: 0 });
     expect(page.store.getState().guesses[1]).toMatchObject({ guess: { option: 0 }, answer: null });
+  });
+
+  test.each([{ kind: 'choice' }, null])(
+    'stays with a guess until the run has answered %j',
+    async (answer) => {
+      const page = watched();
+      page.moves.goTo(1);
+      await page.arrive();
+      page.moves.answer({ kind: 'choice', option: 1 });
+      for (let i = 0; i < 3; i += 1) {
+        page.moves.next();
+        await page.arrive();
+        expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
+      }
+      await page.judge(answer);
+      page.moves.next();
+      await page.arrive();
+      expect(page.shown().step).toBe(3);
+    },
+  );
+
+  test('without a closing stays on its last step', async () => {
+    const page = watched(undefined, null);
+    page.moves.goTo(3);
+    await page.arrive();
+    page.moves.next();
+    expect([page.shown().step, page.hasEnded()]).toEqual([3, 0]);
   });
 
   test('ends on its last picture, and then leads on', async () => {

@@ -6,6 +6,7 @@ import { layoutPlacement } from '../../../src/components/scheduler/page/placemen
 import {
   type Area,
   blend,
+  enlarged,
   type Mark,
   widthOf,
 } from '../../../src/components/scheduler/page/placement/placementMarks';
@@ -17,6 +18,7 @@ import { sceneOf } from '../../../src/player/scene';
 import { lookUp, outcomeOf } from '../../../src/scenario/outcome';
 import { SHIPPED } from '../../scenario/shipped';
 import { partsFor } from '../../support/parts';
+import { taskPicture } from '../../support/taskPicture';
 
 const IDS = [
   'feasible',
@@ -97,7 +99,9 @@ describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
       [...steps, ...steps.slice(-1)].flatMap(({ marks }, i) => {
         const { room } = (i < steps.length ? sharesOf : besideEnd)(stage, 'below');
         return (['en', 'ko'] as const).flatMap((lang) =>
-          wordsOf(marks({ room, lang }))
+          wordsOf(
+            stage.width === 1_024 ? enlarged(marks({ room, lang }), room) : marks({ room, lang }),
+          )
             .filter(
               (a, j, all) =>
                 a.x < room.x ||
@@ -158,6 +162,28 @@ test('a pod sticks out of a node that has no room for it, and of no other', () =
   ]);
 });
 
+test('the words of a small node beside a large one follow each other', () => {
+  const { marks, input } = stepOf('node-selector', 3);
+  const view = input.instant.objects.get('placement');
+  if (view?.kind !== 'placement') expect.fail('there is no scenery');
+  const nodes = view.nodes.map((one, i) => ({
+    ...one,
+    allocatable: { cpu: i === 0 ? 8_000 : 1_000 },
+  }));
+  const objects = new Map([['placement', { ...view, nodes }]]);
+  const own = marks({ instant: { at: 0, objects } }).filter(({ key }) =>
+    key.startsWith('node/node-3'),
+  );
+  const words = wordsOf(own).sort((a, b) => a.x - b.x);
+  expect(words.map(({ text }) => text)).toEqual(['node-3', 'disk=ssd', '1 CPU', '✓', 'fits']);
+  expect(words.filter((one, i) => words.slice(i + 1).some(({ x }) => x < right(one)))).toEqual([]);
+});
+
+test('small words grow for the projector', () => {
+  const { marks, input } = stepOf('feasible', 1);
+  expect(thing(enlarged(marks(), input.room), 'node/node-c1').words?.[0]?.size).toBe(20);
+});
+
 test('a pod that is sent away says by whom', () => {
   expect(thing(stepOf('taints', 6).marks(), 'pod/default/a').is?.label).toContain(
     'Taint manager: deleting due to NoExecute taint',
@@ -190,18 +216,19 @@ test('the sums under the rope differ by as much as the scheduler’s totals', ()
 });
 
 test.each([
-  ['feasible', 1, 'objects.pods.default/train.spec.nodeName', 'node-d2'],
-  ['node-selector', 0, 'pods.nodes.node-3.ready', 2],
-  ['taints', 0, 'objects.pods.default/b.status.phase', 'Running'],
-  ['anti-affinity', 0, 'pods.images.nginx:1.28.scheduled', 0],
-  ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2'],
-  ['affinity', 0, 'pods.labels.app=must.scheduled', 0],
-  ['preemption', 0, 'events.reasons.Preempted.count', 1],
-])('the challenge of %s, by button %i, ends with %s = %s', (id, button, path, value) => {
+  ['feasible', 1, 'objects.pods.default/train.spec.nodeName', 'node-d2', /node-d2.*✓ fits/],
+  ['node-selector', 0, 'pods.nodes.node-3.ready', 2, /^(?!.*disk=ssd).*db 1 CPU/],
+  ['taints', 0, 'objects.pods.default/b.status.phase', 'Running', /\|b\|\|c\|/],
+  ['anti-affinity', 0, 'pods.images.nginx:1.28.scheduled', 0, /(runs web already.*){3}Pending/],
+  ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', /sum 62 112/],
+  ['affinity', 0, 'pods.labels.app=must.scheduled', 0, /(no disk=ssd.*){2}Pending/],
+  ['preemption', 0, 'events.reasons.Preempted.count', 1, /Event of pay-never/],
+])('the challenge of %s, by button %i, ends with %s = %s', (id, button, path, value, seen) => {
   const { scenario, runs, steps } = lessonOf(id);
   const deed = scenario.closing?.deeds[button] ?? expect.fail('there is no such button');
   const at = deed.at ?? (steps.at(-1)?.input.instant.at ?? 0) + 1;
   const run = runs.open(deed.actions.map((action) => ({ at, action })));
   const outcome = outcomeOf(run.worldAt(run.length), run.watched);
   expect([lookUp(outcome, path), lookUp(outcome, 'kubectl.failed')]).toEqual([value, 0]);
+  expect(taskPicture(run)).toMatch(seen);
 });

@@ -18,6 +18,19 @@ export const board = panel({
   load: () => import('./board/BoardPanel'),
 });
 
+/** The figure below, on the viewer's branch. */
+export const picture = panel({
+  name: 'placement',
+  title: { en: 'Picture', ko: '그림' },
+  area: 'main',
+  least: { width: 680, height: 360 },
+  half: { width: 340, height: 200 },
+  insteadOf: 'cluster',
+  figure: 'placement',
+  offered: ({ kube }) => kube !== null,
+  load: () => import('./placement/PlacementPanel'),
+});
+
 /** Pods that look for a node, nodes that say why not, and the points of those that could. */
 export const placement = figure({
   name: 'placement',

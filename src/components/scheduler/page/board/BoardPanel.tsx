@@ -2,11 +2,10 @@ import './board.css';
 import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import { keyOf } from '../../../../kube/api';
 import type { Pod } from '../../../../kube/types';
-import type { Queries, QueryName } from '../../../../player/types';
 import { nameOfSelection } from '../../../../store/selection';
 import { select } from '../../../../store/store';
 import type { Lang } from '../../../../store/view';
-import { useBranch, useIsStill, useLatest } from '../../../../ui/asking';
+import { useAsked, useOtherBranch } from '../../../../ui/asking';
 import { printTime } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import { onResize } from '../../../../ui/pageLayout';
@@ -26,8 +25,6 @@ import { Topology } from './Topology';
 /** The scheduler's board: one pod, what each node is to it, and who else waits. Only this file knows the run. */
 
 const TABS = ['matrix', 'packing', 'topology', 'profiles'] as const;
-/** Milliseconds between two questions while the run plays. */
-const PLAYING = 250;
 /** How finely countdowns hear of the clock, in microseconds. */
 const TICK = 100_000;
 /** From this width on the queue stands beside the rest. */
@@ -84,29 +81,6 @@ function useChosenPod() {
     [store],
   );
   return [kept, choose] as const;
-}
-
-function useOtherBranch(side: Side) {
-  return useOrreryState(({ branches, beside }) =>
-    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
-  );
-}
-
-/** `isPast`: it is about an attempt, and has the same answer at every later moment. */
-function useAsked<Q extends QueryName>(
-  name: Q,
-  ask: Queries[Q]['ask'] & object,
-  side: Side,
-  isPast = false,
-) {
-  const other = useOtherBranch(side);
-  const at = useOrreryState(({ beside }) => (other === undefined ? 0 : (beside?.at ?? 0)));
-  const moment = useOrreryState(({ instant }) =>
-    isPast ? 0 : other === undefined ? instant.step : at,
-  );
-  const key = JSON.stringify([useBranch(), other?.name, other?.actions.length, moment, ask]);
-  const where = other && { beside: { actions: other.actions, at } };
-  return useLatest(name, { ...ask, ...where }, key, useIsStill() ? 0 : PLAYING);
 }
 
 interface PodBoardProps {

@@ -2,9 +2,9 @@ import './placement.css';
 import { type PointerEvent, useState } from 'react';
 import { Drawing } from '../../../../ui/Drawing';
 import type { FigureProps } from '../../../panel';
-import { zoomOf } from './placementFrame';
+import { type PlacementInput, zoomOf } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
-import { blend, drawPlacement } from './placementMarks';
+import { blend, drawPlacement, enlarged } from './placementMarks';
 import { texts } from './placementWords';
 
 /** Pods and the nodes that they may or may not go to, as a lesson's picture. */
@@ -15,9 +15,10 @@ export default function PlacementFigure(props: FigureProps) {
   const { x, y, width, height } = props.room;
   const room = { x: x / zoom, y: y / zoom, width: width / zoom, height: height / zoom };
   const input = { instant, room, show, ever, lang, selection: pointed ?? props.selection };
-  const from = layoutPlacement({ ...input, show: glide?.shown ?? show });
-  const to =
-    glide && layoutPlacement({ ...input, instant: { ...instant, objects: glide.objects } });
+  const layout = (one: PlacementInput) =>
+    props.variant === 'projector' ? enlarged(layoutPlacement(one), room) : layoutPlacement(one);
+  const from = layout({ ...input, show: glide?.shown ?? show });
+  const to = glide && layout({ ...input, instant: { ...instant, objects: glide.objects } });
   const marks = blend(from, to ?? from, glide?.share ?? 0);
   // A part of the message shows its nodes as soon as one points at it.
   function point({ target }: PointerEvent): void {

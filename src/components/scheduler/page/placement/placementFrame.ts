@@ -75,7 +75,7 @@ export function castOf({ objects }: FigureProps['instant']): Cast {
   return { nodes, pods, parties, subject, review: subject?.review ?? null };
 }
 
-const NARROW = 640;
+export const NARROW = 640;
 
 const PHONE = { width: 358, height: 360 };
 

@@ -90,6 +90,18 @@ function nameSizeOf({ form, head, big, small }: Frame, { width }: NodeBox): numb
   return form !== 'cards' && head >= 34 && width >= 400 ? big : small;
 }
 
+/** Where the line of name, tags and CPU ends: that of a small node runs on beside it. */
+function headEndOf(frame: Frame, box: NodeBox): number {
+  const { pad, small } = frame;
+  const tag = tagMarks(frame, box).at(-1);
+  const taken = tag
+    ? tag.x + tag.width
+    : box.x + pad + widthOf(box.name, nameSizeOf(frame, box), 'mono');
+  const cpu = widthOf(cpuOf(box.allocatable.cpu), small, 'mono') + SEAM;
+  const edge = box.x + box.width;
+  return taken + cpu <= edge - pad ? edge - pad : Math.max(taken, edge) + SEAM + cpu;
+}
+
 function nodeMark(frame: Frame, box: NodeBox): Mark {
   const { pad, head, small, form, lang } = frame;
   const { id, name, x, y, width, height } = box;
@@ -97,7 +109,10 @@ function nodeMark(frame: Frame, box: NodeBox): Mark {
   const state =
     verdict === undefined ? '' : verdict.refusals.length === 0 ? 'feasible' : 'refusing';
   const line = { y: head / 2 + (form === 'cards' ? head / 10 : 0), size: small };
-  const cpu = { ...line, text: cpuOf(box.allocatable.cpu), x: width - pad, look: 'quiet right' };
+  const end = headEndOf(frame, box);
+  const hasCpu =
+    form !== 'cards' && end <= (form === 'rows' ? frame.room.x + frame.room.width : x + width);
+  const cpu = { ...line, text: cpuOf(box.allocatable.cpu), x: end - x, look: 'quiet right' };
   return {
     key: id,
     look: `machine ${state}`,
@@ -116,7 +131,7 @@ function nodeMark(frame: Frame, box: NodeBox): Mark {
         x: pad,
         look: state === 'feasible' ? 'mono strong' : 'mono',
       },
-      ...(form === 'cards' ? [] : [cpu]),
+      ...(hasCpu ? [cpu] : []),
     ],
   };
 }
@@ -164,11 +179,18 @@ function tagMarks(frame: Frame, box: NodeBox): Mark[] {
 }
 
 /** The line in which a node speaks. */
-function speechOf({ form, isNarrow, pad, head, field, big }: Frame, box: NodeBox): Area {
+function speechOf(frame: Frame, box: NodeBox): Area {
+  const { form, isNarrow, pad, head, field, big } = frame;
   const inside = { x: box.x + pad, width: box.width - pad - 2 };
   if (form === 'cards') return { ...inside, y: box.y + head, height: isNarrow ? 14 : big * 1.4 };
-  if (isNarrow) return { ...inside, y: box.y + box.height - 20, height: 20 };
-  const x = box.x + box.width + 20;
+  if (isNarrow)
+    return {
+      ...inside,
+      width: Math.max(inside.width, field.width * (form === 'rows' ? 0.7 : 0)),
+      y: box.y + box.height - 20,
+      height: 20,
+    };
+  const x = Math.max(box.x + box.width, headEndOf(frame, box)) + 20;
   return { x, y: box.y, width: field.x + field.width - x, height: head };
 }
 

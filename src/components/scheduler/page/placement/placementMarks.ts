@@ -64,6 +64,54 @@ export function wrapped(text: string, size: number, width: number): string[] {
   return lines;
 }
 
+/** For the last row: small words grow as far as they touch nothing new, those of one kind alike. */
+export function enlarged(marks: readonly Mark[], room: Area): Mark[] {
+  const own = marks.map((mark) => ({
+    ...mark,
+    words: (mark.words ?? []).map((word) => ({ ...word })),
+  }));
+  const all = own.flatMap((mark) =>
+    mark.words.map((word) => ({ mark, word, kind: `${mark.layer} ${word.look.includes('mono')}` })),
+  );
+  const bodies = [room, ...marks.filter(({ look, via }) => look !== 'plain' && !via)];
+  for (const size of [16, 18, 20])
+    for (const kind of new Set(all.map((one) => one.kind))) {
+      const growing = all.filter((one) => one.kind === kind && one.word.size === size - 2);
+      const fits = growing.every((one) => {
+        const [before, after] = [areaOf(one), areaOf(one, size)];
+        return (
+          bodies.every((body) =>
+            holds(body, before) ? holds(body, after) : meet(body, before) || !meet(body, after),
+          ) &&
+          all.every(
+            (other) =>
+              other === one ||
+              !meet(after, growing.includes(other) ? areaOf(other, size) : areaOf(other)),
+          )
+        );
+      });
+      if (fits) for (const { word } of growing) word.size = size;
+    }
+  return own;
+}
+
+/** With a little air at its ends. */
+function areaOf({ mark, word }: { mark: Area; word: Word }, size = word.size): Area {
+  const width = widthOf(word.text, size, word.look) + (size > word.size ? 3 : 0);
+  const before = word.look.includes('middle') ? width / 2 : word.look.includes('right') ? width : 0;
+  return { x: mark.x + word.x - before, y: mark.y + word.y - size / 2, width, height: size };
+}
+
+function meet(a: Area, b: Area): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+function holds(a: Area, b: Area): boolean {
+  return (
+    a.x <= b.x && b.x + b.width <= a.x + a.width && a.y <= b.y && b.y + b.height <= a.y + a.height
+  );
+}
+
 /** What goes is gone before what takes its place can be read. */
 const HANDOVER = 0.3;
 

@@ -168,7 +168,7 @@ function pointMarks(frame: Frame): Mark[] {
     ...row(
       'sums',
       VOICES.length,
-      words.sum,
+      new Set(review.nodes.map(({ score }) => score?.total)).size === 1 ? words.tie : words.sum,
       boxes.map((box) => sumOf(frame, box)),
       words.sumOfShown,
     ),

@@ -101,9 +101,21 @@ export function byUse(stage: Stage): Arrangement {
         ...waitingMarks(stage, one, place, { node, unit }),
       ];
     }),
-    ...seated,
+    ...namesApart(seated, row.x),
   ];
   return { marks, under: box.y + box.height };
+}
+
+/** Names under neighbouring slivers stand in a row, in their order. */
+function namesApart(marks: readonly Mark[], left: number): Mark[] {
+  let free = left;
+  return marks.map((mark) => {
+    const [word] = mark.words ?? [];
+    if (word === undefined || word.y < mark.height) return mark;
+    const end = Math.max(mark.x + word.x, free + widthOf(word.text, word.size, word.look));
+    free = end + word.size;
+    return { ...mark, words: [{ ...word, x: end - mark.x }] };
+  });
 }
 
 /** Name and request, above what is kept free at its foot. A sliver has its name under it. */
@@ -129,7 +141,7 @@ function seatMark(stage: Stage, one: StagedPod, seat: Area, kept: number): Mark 
   };
   return {
     ...podAt(stage, one, seat),
-    words: inside.length > 0 || isWaiting(one) ? inside : [under],
+    words: inside[0]?.text === name || isWaiting(one) ? inside : [under],
   };
 }
 
@@ -202,8 +214,8 @@ export function bySchedulers(stage: Stage): Arrangement {
   const tastes = new Map(profiles);
   const names = [...tastes.keys()].sort();
   const [gap, pad, tall, head] = isNarrow ? [6, 6, 38, 26] : [32, 12, 52, 42];
-  const height = Math.min(room.height - 60, isNarrow ? 252 : 420);
-  const top = room.y + (isNarrow ? 10 : 44 + (room.height - 60 - height) / 3);
+  const height = Math.min(room.height - 84, isNarrow ? 252 : 420);
+  const top = room.y + (isNarrow ? 10 : 44 + (room.height - 84 - height) / 3);
   const stride = (room.width + gap) / (names.length + (isNarrow ? 0.7 : 1));
   const deskOf = (name = ''): Area => {
     const x = room.x + (names.includes(name) ? names.indexOf(name) : names.length) * stride;
@@ -250,6 +262,7 @@ export function bySchedulers(stage: Stage): Arrangement {
       ...mark,
       words: (mark.words ?? []).map((word) => ({ ...word, y: box.height - word.y })),
     });
+    marks.push(...rejectedMarks(stage, node, box));
     let x = box.x + pad;
     for (const one of podsOn(stage, node)) {
       const seat = { x, y: floor + pad, ...sizeOf(one) };
@@ -298,6 +311,20 @@ export function bySchedulers(stage: Stage): Arrangement {
     );
   }
   return { marks: [...marks, ...tenants], under: top + height };
+}
+
+/** Under a node, the pods that were sent there and that its kubelet did not let in. */
+function rejectedMarks({ pods, big }: Stage, { name }: StagedNode, box: Area): Mark[] {
+  return pods
+    .filter(({ pod }) => pod.spec.nodeName === name && pod.status.phase === 'Failed')
+    .map(({ id, pod: { metadata, status } }, i) => {
+      const text = `✗ ${metadata.name}: ${status.reason ?? status.phase}`;
+      const is = { entity: id, label: status.message ?? text };
+      const y = box.y + box.height + SEAM + i * big * 1.4;
+      return written({ key: `rejected ${id}`, layer: 'pods', x: box.x, y, is }, [
+        [text, big, 'mono strong no'],
+      ]);
+    });
 }
 
 /** The end of `kubectl describe pod`. */

@@ -253,15 +253,17 @@ function countMarks(stage: Stage, { name, nodes, pods, area, slot }: Pile, rule:
   if (template === undefined) return [];
   const isClosed = ({ node }: StagedNode) =>
     node.spec.taints?.some((one) => one.effect !== 'PreferNoSchedule' && !tolerates(template, one));
+  // As countPodsMatchSelector does, which passes over pods that are being deleted.
+  const count = pods.filter(({ pod }) => pod.metadata.deletionTimestamp === undefined).length;
   const isLeftOut = rule.nodeTaintsPolicy === 'Honor' && nodes.every(isClosed);
   const is = {
     entity: `count-${name}`,
-    label: isLeftOut ? words.honoured : words.counted(pods.length),
+    label: isLeftOut ? words.honoured : words.counted(count),
   };
   const place = { x: slot(0).x, y: area.y + (isNarrow ? 22 : 40) };
   return [
     written({ ...place, key: `count ${name}`, layer: 'counts', is }, [
-      isLeftOut ? [words.leftOut, big, 'strong own'] : [words.pods(pods.length), big],
+      isLeftOut ? [words.leftOut, big, 'strong own'] : [words.pods(count), big],
     ]),
   ];
 }
@@ -330,7 +332,7 @@ function reasonMarks(stage: Stage, piles: readonly Pile[]): Mark[] {
 /** Zones around their nodes, and under the nodes the ways of questions. */
 export function inZones(stage: Stage): Arrangement {
   const { isNarrow, nodes, pods, lang, big, small } = stage;
-  const { lobby, field } = groundOf(stage, 0);
+  const { lobby, field } = groundOf(stage, stage.ever.has('message') ? 80 : 0);
   const zones = domainsOf(stage, ZONE);
   const [pad, head, tall] = isNarrow ? [6, 26, 34] : [12, 44, 56];
   const apart = field.width * (isNarrow ? 0.05 : 0.09);
