@@ -9,7 +9,7 @@ import {
   putNode,
   snapshotOf,
 } from '../../src/components/scheduler/sim/nodeCache';
-import { profileFor } from '../../src/components/scheduler/sim/plugins';
+import { profileFor } from '../../src/components/scheduler/sim/profile';
 import { addPod } from '../../src/components/scheduler/sim/schedulingQueue';
 import type { NodeCache, SchedulerState } from '../../src/components/scheduler/types';
 import { drawInteger } from '../../src/kernel/draw';

@@ -13,7 +13,7 @@ import { printAmount } from '../../src/components/scheduler/refusalWords';
 import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
 import { itemAt, type Shelf, sheetOf, verdictOf } from '../../src/components/scheduler/sheet';
 import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
-import { profileOf } from '../../src/components/scheduler/sim/plugins';
+import { profileOf } from '../../src/components/scheduler/sim/profile';
 import type { Review } from '../../src/components/scheduler/types';
 import { milliValueOf, unitsOf } from '../../src/kube/quantity';
 import type { KubeObject, Pod } from '../../src/kube/types';

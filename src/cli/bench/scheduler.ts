@@ -1,10 +1,14 @@
 import { scheduler } from '../../components/scheduler/part';
 import { reviewOf, snapshotFrom } from '../../components/scheduler/review';
-import { findFeasibleNodes, giveUp, scoreNodes } from '../../components/scheduler/sim/algorithm';
+import {
+  findFeasibleNodes,
+  runPostFilter,
+  scoreNodes,
+} from '../../components/scheduler/sim/algorithm';
 import { confirmBinding, hearBinding } from '../../components/scheduler/sim/binding';
 import { beginCycle, proceed } from '../../components/scheduler/sim/cycle';
 import { cacheOf, dropPod, placePod, snapshotOf } from '../../components/scheduler/sim/nodeCache';
-import { profileOf } from '../../components/scheduler/sim/plugins';
+import { profileOf } from '../../components/scheduler/sim/profile';
 import { clockOf, type SchedulerTurn, set } from '../../components/scheduler/sim/schedulerTurn';
 import { addPod, popPod } from '../../components/scheduler/sim/schedulingQueue';
 import type { NodeCache, SchedulerState } from '../../components/scheduler/types';
@@ -98,7 +102,7 @@ function search({ cache: before, release }: SchedulerState, pods: readonly Pod[]
     next = found.next;
     const [best] = scoreNodes(profile, pod, found, { snapshot }).tied;
     if (best !== undefined) return placePod(cache, pod, best);
-    const { preemption } = giveUp(profile, pod, snapshot, found);
+    const { preemption } = runPostFilter(profile, pod, snapshot, found);
     if (preemption === null) return cache;
     return placePod(preemption.victims.map(keyOf).reduce(dropPod, cache), pod, preemption.node);
   }, before);

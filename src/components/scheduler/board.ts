@@ -10,8 +10,9 @@ import { type Case, comparisonOf, floorOf, treeOf } from './nodeViews';
 import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
 import { schedulerNameOf } from './schedulerConfig';
 import { type Sheet, sheetOf } from './sheet';
+import { ALL_EVENTS } from './sim/framework';
 import { priorityOf } from './sim/nodeCache';
-import { isResponsible, profileFor } from './sim/plugins';
+import { isResponsible, profileFor } from './sim/profile';
 import { flushedAt } from './sim/schedulingQueue';
 import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
 
@@ -185,7 +186,7 @@ function wakingsOf(state: SchedulerState, { pod, gate, refusedBy }: QueuedPod): 
   const asked = gate === null ? refusedBy : [gate.plugin];
   const found: Record<string, readonly string[]> = {};
   for (const { plugin } of profileFor(state, pod).filter((one) => asked.includes(one.plugin.name)))
-    for (const { resource, actions } of plugin.wokenBy ?? [])
+    for (const { resource, actions } of plugin.wokenBy ?? ALL_EVENTS)
       found[resource] = [...new Set([...(found[resource] ?? []), ...actions])];
   return found;
 }

@@ -12,7 +12,7 @@ import { distinctRefusals, sayRefusal } from './refusalWords';
 import { reviewAt, schedulersIn } from './review';
 import { DEFAULT_SCHEDULER } from './schedulerConfig';
 import { schedulingChart } from './sim/cycle';
-import { isResponsible } from './sim/plugins';
+import { isResponsible } from './sim/profile';
 import type { Attempt, NodeScore, PluginRefusal, Review } from './types';
 
 /** Why a pod is where it is, or why it is nowhere yet. */

@@ -7,8 +7,8 @@ import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './sched
 import { longestOf, type Named, ranked, type Shelf, shelve, ZONE } from './sheet';
 import type { Spread } from './sim/framework';
 import { labelOf } from './sim/nodeCache';
-import { type Configured, profileFor, profileOf } from './sim/plugins';
 import { requestsOf } from './sim/podRequests';
+import { type Configured, profileFor, profileOf } from './sim/profile';
 import type { NodeInfo, NodeReview, PluginRefusal, Snapshot } from './types';
 
 /** The nodes as one pod meets them: by their room, by their domains, under two profiles. The plugins do the judging. */

@@ -1,4 +1,5 @@
 import type { Values } from '../explanation';
+import type { ByPlugin } from './schedulerConfig';
 import type { PluginRefusal } from './types';
 
 /** What a filter has compared, in a few plain words: board, figures, cards and the command line say the same. */
@@ -8,7 +9,7 @@ type Lang = keyof typeof refusalTexts;
 /** `cpu: wants 1500m, 800m free`. Where there are no words for its operands, the plugin's own reasons. */
 export function sayRefusal({ plugin, reasons, operands }: PluginRefusal, lang: Lang): string {
   if (plugin === 'NodeUnschedulable') return refusalTexts[lang].cordoned;
-  const said = operands.flatMap((one) => sayOperands(plugin, one, lang) ?? []);
+  const said = operands.flatMap((one) => OPERANDS[plugin]?.(one, lang) ?? []);
   return (said.length === 0 ? reasons : said).join('; ');
 }
 
@@ -43,38 +44,38 @@ export function shortKey(key: string): string {
   return key.replace(/^([\w-]+\.)*kubernetes\.io\//, '');
 }
 
-function sayOperands(plugin: string, v: Values, lang: Lang): string | null {
+/** null = it has no operands. */
+const OPERANDS: ByPlugin<
+  'preEnqueue' | 'preFilter' | 'filter',
+  ((v: Values, lang: Lang) => string | null) | null
+> = {
+  SchedulingGates: (v, lang) => refusalTexts[lang].gated(v),
+  NodeUnschedulable: null,
+  NodeName: (v, lang) => refusalTexts[lang].named(v),
+  TaintToleration: (v, lang) => refusalTexts[lang].tainted(shortKey(String(v.taint))),
+  NodeAffinity: sayRequirement,
+  NodePorts: (v, lang) => refusalTexts[lang].portTaken(v),
+  NodeResourcesFit: sayShortage,
+  VolumeRestrictions: sayVolume,
+  NodeVolumeLimits: sayVolume,
+  VolumeBinding: sayVolume,
+  VolumeZone: sayVolume,
+  PodTopologySpread: (v, lang) => sayMissing(v, lang) ?? refusalTexts[lang].skewed(v),
+  InterPodAffinity: (v, lang) => sayMissing(v, lang) ?? sayCompany(v, lang),
+  DynamicResources: null,
+  DefaultPreemption: null,
+};
+
+function sayMissing(v: Values, lang: Lang): string | null {
+  return 'missing' in v ? refusalTexts[lang].noLabel(shortKey(String(v.missing))) : null;
+}
+
+function sayCompany(v: Values, lang: Lang): string {
   const words = refusalTexts[lang];
-  const short = (name: string) => shortKey(String(v[name]));
-  switch (plugin) {
-    case 'SchedulingGates':
-      return words.gated(v);
-    case 'NodeName':
-      return words.named(v);
-    case 'TaintToleration':
-      return words.tainted(short('taint'));
-    case 'NodeAffinity':
-      return sayRequirement(v, lang);
-    case 'NodePorts':
-      return words.portTaken(v);
-    case 'NodeResourcesFit':
-      return sayShortage(v, lang);
-    case 'PodTopologySpread':
-      return 'missing' in v ? words.noLabel(short('missing')) : words.skewed(v);
-    case 'InterPodAffinity': {
-      if ('missing' in v) return words.noLabel(short('missing'));
-      const isHere = String(v.domain).startsWith(HOST);
-      if ('pod' in v) return isHere ? words.runs(v) : words.runsIn(v, short('domain'));
-      return isHere ? words.alone : words.aloneIn(short('domain'));
-    }
-    case 'VolumeRestrictions':
-    case 'NodeVolumeLimits':
-    case 'VolumeBinding':
-    case 'VolumeZone':
-      return sayVolume(v, lang);
-    default:
-      return null;
-  }
+  const domain = shortKey(String(v.domain));
+  const isHere = String(v.domain).startsWith(HOST);
+  if ('pod' in v) return isHere ? words.runs(v) : words.runsIn(v, domain);
+  return isHere ? words.alone : words.aloneIn(domain);
 }
 
 /** Operands of volumes name their sentence in `why`; those about a label have the operands of a requirement, too. */

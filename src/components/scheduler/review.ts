@@ -7,14 +7,14 @@ import {
   filterFor,
   findFeasibleNodes,
   gateOf,
-  giveUp,
   type Profile,
   preFilter,
+  runPostFilter,
   scoreNodes,
 } from './sim/algorithm';
 import { cacheOf, LISTED, snapshotOf } from './sim/nodeCache';
-import { profileFor } from './sim/plugins';
 import { requestsOf } from './sim/podRequests';
+import { profileFor } from './sim/profile';
 import type { NodeInfo, NodeReview, Review, SchedulerState, Snapshot } from './types';
 
 /**
@@ -29,7 +29,7 @@ export function reviewOf(profile: Profile, pod: Pod, snapshot: Snapshot): Review
     feasible.length > 1
       ? scoreNodes(profile, pod, found, { snapshot, isWatched: true })
       : { scores: [], tied: feasible };
-  const given = feasible.length === 0 ? giveUp(profile, pod, snapshot, found) : null;
+  const given = feasible.length === 0 ? runPostFilter(profile, pod, snapshot, found) : null;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter !== undefined || plugin.filter !== undefined)
     .map((one) => {

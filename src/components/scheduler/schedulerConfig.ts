@@ -60,32 +60,51 @@ export const STRATEGIES = ['LeastAllocated', 'MostAllocated', 'RequestedToCapaci
 const FILTERS = ['preFilter', 'filter'] as const;
 const SCORES = ['preScore', 'score'] as const;
 
+interface Registered extends Named {
+  /** false = only a profile that enables it has it. */
+  readonly isDefault: boolean;
+  readonly points: readonly Point[];
+}
+
 /** In their default order, with their weights and the points that the real ones extend (apis/config/v1/default_plugins.go). */
-const REGISTRY: readonly (Named & { readonly points: readonly Point[] })[] = [
-  { name: 'SchedulingGates', points: ['preEnqueue'] },
-  { name: 'PrioritySort', points: ['queueSort'] },
-  { name: 'NodeUnschedulable', points: ['filter'] },
-  { name: 'NodeName', points: ['filter'] },
-  { name: 'TaintToleration', weight: 3, points: ['filter', ...SCORES] },
-  { name: 'NodeAffinity', weight: 2, points: [...FILTERS, ...SCORES] },
-  { name: 'NodePorts', points: FILTERS },
-  { name: 'NodeResourcesFit', points: [...FILTERS, ...SCORES] },
-  { name: 'VolumeRestrictions', points: FILTERS },
-  { name: 'NodeVolumeLimits', points: FILTERS },
-  { name: 'VolumeBinding', points: [...FILTERS, ...SCORES, 'reserve', 'preBind'] },
-  { name: 'VolumeZone', points: FILTERS },
-  { name: 'PodTopologySpread', weight: 2, points: [...FILTERS, ...SCORES] },
-  { name: 'InterPodAffinity', weight: 2, points: [...FILTERS, ...SCORES] },
+const REGISTERED = [
+  { name: 'SchedulingGates', isDefault: true, points: ['preEnqueue'] },
+  { name: 'PrioritySort', isDefault: true, points: ['queueSort'] },
+  { name: 'NodeUnschedulable', isDefault: true, points: ['filter'] },
+  { name: 'NodeName', isDefault: true, points: ['filter'] },
+  { name: 'TaintToleration', isDefault: true, weight: 3, points: ['filter', ...SCORES] },
+  { name: 'NodeAffinity', isDefault: true, weight: 2, points: [...FILTERS, ...SCORES] },
+  { name: 'NodePorts', isDefault: true, points: FILTERS },
+  { name: 'NodeResourcesFit', isDefault: true, points: [...FILTERS, ...SCORES] },
+  { name: 'VolumeRestrictions', isDefault: true, points: FILTERS },
+  { name: 'NodeVolumeLimits', isDefault: true, points: FILTERS },
+  { name: 'VolumeBinding', isDefault: true, points: [...FILTERS, ...SCORES, 'reserve', 'preBind'] },
+  { name: 'VolumeZone', isDefault: true, points: FILTERS },
+  { name: 'PodTopologySpread', isDefault: true, weight: 2, points: [...FILTERS, ...SCORES] },
+  { name: 'InterPodAffinity', isDefault: true, weight: 2, points: [...FILTERS, ...SCORES] },
   {
     name: 'DynamicResources',
+    isDefault: true,
     points: ['preEnqueue', ...FILTERS, 'postFilter', 'reserve', 'preBind'],
   },
-  { name: 'DefaultPreemption', points: ['preEnqueue', 'postFilter'] },
-  { name: 'NodeResourcesBalancedAllocation', points: SCORES },
-  { name: 'ImageLocality', points: ['score'] },
-  { name: 'DefaultBinder', points: ['bind'] },
-  { name: EXPRESSION, points: ['score'] },
-];
+  { name: 'DefaultPreemption', isDefault: true, points: ['preEnqueue', 'postFilter'] },
+  { name: 'NodeResourcesBalancedAllocation', isDefault: true, points: SCORES },
+  { name: 'ImageLocality', isDefault: true, points: ['score'] },
+  { name: 'DefaultBinder', isDefault: true, points: ['bind'] },
+  { name: EXPRESSION, isDefault: false, points: ['score'] },
+] as const satisfies readonly Registered[];
+const REGISTRY: readonly Registered[] = REGISTERED;
+
+type Row = (typeof REGISTERED)[number];
+export type PluginName = Row['name'];
+export type Extending<P extends Point, R = Row> = R extends Row
+  ? [P & R['points'][number]] extends [never]
+    ? never
+    : R['name']
+  : never;
+
+/** A table that does not compile without each plugin of those points. Any name can be looked up in it. */
+export type ByPlugin<P extends Point, V> = Readonly<Record<Extending<P>, V> & Record<string, V>>;
 
 /** Names of all plugins that can stand at a point. */
 export function extending(point: Point | 'multiPoint'): string[] {
@@ -113,7 +132,7 @@ function isDisabled(set: PluginSet | undefined, name: string): boolean {
 /** A default that is written again keeps its place and loses its weight (mergePluginSet). */
 export function multiPointOf({ plugins: { multiPoint } = {} }: WrittenProfile): readonly Named[] {
   const own = multiPoint?.enabled ?? [];
-  const kept = REGISTRY.filter(({ name }) => name !== EXPRESSION && !isDisabled(multiPoint, name));
+  const kept = REGISTRY.filter(({ name, isDefault }) => isDefault && !isDisabled(multiPoint, name));
   return [...new Set([...kept.map((one) => named(own, one.name) ?? one), ...own])];
 }
 
@@ -208,7 +227,7 @@ const HALVES = [
     ...SCORES,
     ['NodeAffinity', 'NodeResourcesFit', 'NodeResourcesBalancedAllocation', 'VolumeBinding'],
   ],
-] as const satisfies readonly (readonly [Point, Point, readonly string[]])[];
+] as const satisfies readonly (readonly [Point, Point, readonly PluginName[]])[];
 
 /** What a schema cannot see (apis/config/validation, framework/runtime NewFramework). */
 export function faultsOfProfile(profile: WrittenProfile): Fault[] {

@@ -8,6 +8,7 @@ import {
   extending,
   type Fault,
   faultsOfProfile,
+  type PluginName,
   POINTS,
   repeated,
   STRATEGIES,
@@ -76,7 +77,7 @@ const constraints = v.pipe(
   ),
 );
 
-function argsFor<const N extends string, F extends v.ObjectEntries>(plugin: N, fields: F) {
+function argsFor<const N extends PluginName, F extends v.ObjectEntries>(plugin: N, fields: F) {
   const kind = v.optional(v.literal(`${plugin}Args`));
   return v.strictObject({
     name: v.literal(plugin),
@@ -145,6 +146,9 @@ const pluginConfig = v.variant('name', [
   argsFor('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
   argsFor(EXPRESSION, { expression }),
 ]);
+
+/** Plugins that a document can give `args`. */
+export type Configurable = v.InferOutput<typeof pluginConfig>['name'];
 
 function pluginList(names: readonly string[]) {
   const weight = v.optional(integer(0, HEAVIEST));

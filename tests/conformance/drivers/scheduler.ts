@@ -3,7 +3,7 @@ import {
   filterFor,
   findFeasibleNodes,
   gateOf,
-  giveUp,
+  runPostFilter,
   scoreNodes,
 } from '../../../src/components/scheduler/sim/algorithm';
 import { textOf } from '../../../src/components/scheduler/sim/fitError';
@@ -14,13 +14,14 @@ import {
   putNode,
   snapshotOf,
 } from '../../../src/components/scheduler/sim/nodeCache';
-import { type Enabled, PLUGINS, profileOf } from '../../../src/components/scheduler/sim/plugins';
+import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
 import {
   defaultPreemption,
   findCandidates,
   leastHarmful,
   whyNotEligible,
 } from '../../../src/components/scheduler/sim/plugins/defaultPreemption';
+import { type Enabled, profileOf } from '../../../src/components/scheduler/sim/profile';
 import type {
   Attempt,
   Candidate,
@@ -94,7 +95,7 @@ export const schedulerDriver: Driver = Object.assign(
 );
 
 const factories = new Map(
-  PLUGINS.map((create) => [(create as PluginFactory)(RELEASE).name, create as PluginFactory]),
+  Object.entries(PLUGINS).map(([name, create]) => [name, create as PluginFactory]),
 );
 
 /** Plugins that do not exist yet and would have something to say; none of the others changes what these decide. */
@@ -298,7 +299,7 @@ function cycled(given: Case): CaseFailure | null {
   );
   const { wording, preemption } = isFound
     ? { wording: undefined, preemption: null }
-    : giveUp(profile, pod, snapshot, found);
+    : runPostFilter(profile, pod, snapshot, found);
   const perPlugin: Record<string, Record<string, number>> = {};
   for (const { node, plugins } of scores)
     for (const { plugin, score } of plugins)

@@ -4,7 +4,7 @@ import {
   pluginsAt,
   type WrittenProfile,
 } from '../../../src/components/scheduler/schedulerConfig';
-import { PLUGINS, profileOf } from '../../../src/components/scheduler/sim/plugins';
+import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { KubeEvent, Lease, Pod } from '../../../src/kube/types';
 import { pathText, readDocument } from '../../../src/scenario/read';
 import { KubeCluster } from '../../support/kubeCluster';
@@ -92,11 +92,6 @@ it('a pod passes the extension points in their order, in three events', () => {
     'PreScore,Score',
     'NormalizeScore,Reserve,Permit,idle',
   ]);
-});
-
-it('documents can name each plugin, and no other', () => {
-  const names = [...PLUGINS.map((make) => make(RELEASE).name), 'DefaultBinder'];
-  expect(names.sort()).toEqual(extending('multiPoint').sort());
 });
 
 it('a reconfigured scheduler releases its lease, and works by the new rules without waiting for it', () => {

@@ -11,7 +11,7 @@ import {
   putNode,
   snapshotOf,
 } from '../../../src/components/scheduler/sim/nodeCache';
-import { profileOf } from '../../../src/components/scheduler/sim/plugins';
+import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { NodeInfo, Review, Snapshot } from '../../../src/components/scheduler/types';
 import { SortedMap } from '../../../src/kernel/sortedMap';
 import { keyOf } from '../../../src/kube/api';

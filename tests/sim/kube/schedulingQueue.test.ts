@@ -116,3 +116,10 @@ it('backs off for as long as it is configured, up to the next whole second', () 
   const clock = { ...at(0.5, { SchedulerPopFromBackoffQ: false }), configuration };
   expect(nextFlush(refused(clock, { refusedBy: [] }), 0, clock)).toBe(4 * SECOND);
 });
+
+it('any event wakes a pod whose plugin does not say what it waits for', () => {
+  const after = (plugin: string) =>
+    partOf(wakePods(refused(at(1), { refusedBy: [plugin] }), added(nodeOf('1')), at(9)));
+  expect(after('NodeResourcesFit')).toBe('unschedulablePods');
+  expect(after('DynamicResources')).toBe('activeQ');
+});

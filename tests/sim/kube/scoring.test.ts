@@ -3,7 +3,7 @@ import { EXAMPLES } from '../../../src/components/scheduler/page/ScoringForm';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import { tuned, type WrittenProfile } from '../../../src/components/scheduler/schedulerConfig';
 import { scoreNodes } from '../../../src/components/scheduler/sim/algorithm';
-import { profileOf } from '../../../src/components/scheduler/sim/plugins';
+import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { KubeObject, Pod } from '../../../src/kube/types';
 import { historyOf } from '../../../src/player/history';
 import { InProcessPlayer } from '../../../src/player/inProcess';

@@ -6,7 +6,7 @@ import { CARDS } from '../../../src/components/panels';
 import { sayRefusal } from '../../../src/components/scheduler/refusalWords';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import { textOf } from '../../../src/components/scheduler/sim/fitError';
-import { profileOf } from '../../../src/components/scheduler/sim/plugins';
+import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { SchedulerState } from '../../../src/components/scheduler/types';
 import { pathOf } from '../../../src/kube/api';
 import { type PersistentVolumeClaim, SELECTED_NODE } from '../../../src/kube/storage';

@@ -4,7 +4,7 @@ import type { Micros } from '../../../kernel/types';
 import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import type { Node, Pod, Taint, Toleration } from '../../../kube/types';
-import { isFor } from '../../scheduler/sim/plugins/taints';
+import { isFor } from '../../scheduler/sim/taints';
 import { getting, known } from './owning';
 import { dismiss, disruption, podsOn } from './pods';
 import { ask, controller, type Desk, type Job, type Sync } from './syncing';

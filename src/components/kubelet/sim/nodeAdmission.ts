@@ -4,8 +4,8 @@ import { withPod } from '../../scheduler/sim/nodeCache';
 import { nodeAffinity } from '../../scheduler/sim/plugins/nodeAffinity';
 import { nodePorts } from '../../scheduler/sim/plugins/nodePorts';
 import { nodeResourcesFit } from '../../scheduler/sim/plugins/nodeResourcesFit';
-import { tolerates } from '../../scheduler/sim/plugins/taints';
 import { allocatableOf, isExtended } from '../../scheduler/sim/podRequests';
+import { tolerates } from '../../scheduler/sim/taints';
 import type { NodeInfo } from '../../scheduler/types';
 
 /**

@@ -7,7 +7,7 @@ import { reviewOf, snapshotFrom } from '../review';
 import { DEFAULT_SCHEDULER, schedulerNameOf } from '../schedulerConfig';
 import { findFeasibleNodes } from '../sim/algorithm';
 import { textOf } from '../sim/fitError';
-import { profileOf } from '../sim/plugins';
+import { profileOf } from '../sim/profile';
 import type { Review, Snapshot } from '../types';
 import { allOf, type Dump, finished, isByHand, type Work } from './dump';
 import { readLine, recognise } from './failedLine';

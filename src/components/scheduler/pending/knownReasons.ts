@@ -1,12 +1,35 @@
+import { type ByPlugin, extending } from '../schedulerConfig';
+
 /**
  * Every reason that kube-scheduler has given since 1.18, and what it means (the ErrReason constants of
  * pkg/scheduler/framework/plugins; those of 1.34 are read from its binary). `*` stands for a name.
  */
 
+const HURDLE_OF = {
+  NodeUnschedulable: 'open',
+  NodeName: 'name',
+  TaintToleration: 'taints',
+  NodeAffinity: 'labels',
+  NodePorts: 'ports',
+  NodeResourcesFit: 'room',
+  VolumeRestrictions: 'disks',
+  NodeVolumeLimits: 'attach',
+  VolumeBinding: 'volumes',
+  VolumeZone: 'zone',
+  PodTopologySpread: 'spread',
+  InterPodAffinity: 'company',
+  DynamicResources: 'devices',
+} as const;
+export type Hurdle = 'pod' | 'named' | (typeof HURDLE_OF)[keyof typeof HURDLE_OF] | 'other';
+const hurdles: ByPlugin<'filter', Hurdle> = HURDLE_OF;
+
 /** The filters, in the order in which a node meets them; `pod` and `named` come before any node is asked. */
-// biome-ignore format: a row
-export const HURDLES = ['pod', 'named', 'open', 'name', 'taints', 'labels', 'ports', 'room', 'disks', 'attach', 'volumes', 'zone', 'spread', 'company', 'devices', 'other'] as const;
-export type Hurdle = (typeof HURDLES)[number];
+export const HURDLES: readonly Hurdle[] = [
+  'pod',
+  'named',
+  ...extending('filter').flatMap((name) => hurdles[name] ?? []),
+  'other',
+];
 /** Up to 1.19 room was asked for early and taints late (scheduler algorithmprovider/registry.go). */
 // biome-ignore format: a row
 export const EARLY_HURDLES: readonly Hurdle[] = ['pod', 'named', 'open', 'room', 'name', 'ports', 'labels', 'disks', 'taints', 'attach', 'volumes', 'zone', 'spread', 'company', 'devices', 'other'];

@@ -6,6 +6,7 @@ import { isSince, type Release } from '../../../kube/release';
 import type { Node, Pod, PodAffinityTerm, Requirement, Resources } from '../../../kube/types';
 import type { Values } from '../../explanation';
 import { printAmount, shortKey } from '../refusalWords';
+import type { ByPlugin } from '../schedulerConfig';
 import { priorityOf, withoutPod } from '../sim/nodeCache';
 import { UNSCHEDULABLE } from '../sim/plugins/nodeUnschedulable';
 import { untolerated } from '../sim/plugins/taintToleration';
@@ -50,7 +51,7 @@ export interface Refused {
 }
 
 /** null = nothing in the pod or the cluster would do: the scheduler's configuration refuses it. */
-export const MENDERS: Readonly<Record<string, (refused: Refused) => Change | null>> = {
+export const MENDERS: ByPlugin<'filter', ((refused: Refused) => Change | null) | null> = {
   NodeUnschedulable: uncordon,
   TaintToleration: tolerate,
   NodeAffinity: (refused) => (refused.prefersLabel ? label(refused) : null) ?? accept(refused),
@@ -63,6 +64,9 @@ export const MENDERS: Readonly<Record<string, (refused: Refused) => Change | nul
   VolumeZone: giveUpVolume,
   PodTopologySpread: spreadLess,
   InterPodAffinity: soften,
+  // These refuse no pod that waits.
+  NodeName: null,
+  DynamicResources: null,
 };
 
 function change(

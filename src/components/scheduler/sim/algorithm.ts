@@ -14,7 +14,7 @@ import type {
 import { fitError, noneOf } from './fitError';
 import { BEST, type Failure, type Plugin, type Scorer, unresolvable } from './framework';
 import { nodesOf, priorityOf, withPod } from './nodeCache';
-import type { Profile } from './plugins';
+import type { Profile } from './profile';
 
 /** How a node is found for a pod: pure, step by step, with everything that was looked at (scheduler schedule_one.go). */
 
@@ -266,7 +266,7 @@ function placesOfBest(totals: readonly number[], count: number): readonly number
 }
 
 /** What becomes of a pod that fits nowhere: whether others leave for it, and what its event says. */
-export function giveUp(
+export function runPostFilter(
   profile: Profile,
   pod: Pod,
   snapshot: Snapshot,

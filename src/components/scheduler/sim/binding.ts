@@ -8,7 +8,7 @@ import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { Binding, QueuedPod, Reserved, SchedulerState, Snapshot } from '../types';
 import { SCHEDULED, tell } from './eventSeries';
 import { assume, dropPod, placePod, resourceOf, restore, snapshotOf } from './nodeCache';
-import { profileFor } from './plugins';
+import { profileFor } from './profile';
 import { happen, type SchedulerTurn, set } from './schedulerTurn';
 import { putBack } from './schedulingFailure';
 import { nominate } from './schedulingQueue';

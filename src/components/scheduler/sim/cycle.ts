@@ -3,11 +3,11 @@ import { type Chart, chart, setup, transitionId, waysOf } from '../../../kernel/
 import { keyOf } from '../../../kube/api';
 import { note, wake } from '../../../kube/daemon';
 import type { Attempt, Filtered, QueuedPod, SchedulingCycle } from '../types';
-import { findFeasibleNodes, giveUp, scoreNodes } from './algorithm';
+import { findFeasibleNodes, runPostFilter, scoreNodes } from './algorithm';
 import { bind } from './binding';
 import { textOf } from './fitError';
 import { snapshotOf } from './nodeCache';
-import { profileFor } from './plugins';
+import { profileFor } from './profile';
 import { type SchedulerTurn, set } from './schedulerTurn';
 import { evict, putBack } from './schedulingFailure';
 
@@ -86,7 +86,7 @@ export function proceed(turn: SchedulerTurn): void {
     return;
   }
   if (cycle.chart.value === 'PostFilter') {
-    const { wording, ...given } = giveUp(profile, pod, snapshot, found);
+    const { wording, ...given } = runPostFilter(profile, pod, snapshot, found);
     const message = textOf(wording);
     move(turn, cycle, ['DONE'], message);
     refuse(turn, cycle, { ...attempt, ...given, message });

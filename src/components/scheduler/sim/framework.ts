@@ -2,6 +2,7 @@ import type { Micros } from '../../../kernel/types';
 import type { Release } from '../../../kube/release';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { Values } from '../../explanation';
+import type { PluginName } from '../schedulerConfig';
 import type {
   ActionType,
   ClusterEvent,
@@ -20,8 +21,8 @@ import type {
  * whoever asks why call the same functions.
  */
 export interface Plugin {
-  readonly name: string;
-  /** What may help a pod that it has refused; anything else leaves the pod where it waits. */
+  readonly name: PluginName;
+  /** What may help a pod that it has refused; anything else leaves the pod where it waits. Absent = `ALL_EVENTS`. */
   readonly wokenBy?: readonly Waking[];
   /** A pod that is refused here is not tried at all. */
   preEnqueue?(pod: Pod): Refusal | null;
@@ -79,7 +80,7 @@ export type PreBound = 'done' | 'waits' | { readonly error: string };
 export type Scorer = Pick<Plugin, 'score' | 'operands' | 'normalize'>;
 
 /** Plugins are made for a release, with the `args` of their configuration. */
-export type PluginFactory<A = undefined> = (release: Release, args?: A) => Plugin;
+export type PluginFactory<A = unknown> = (release: Release, args?: A) => Plugin;
 
 export interface Waking {
   readonly resource: ClusterEvent['resource'];
@@ -87,6 +88,28 @@ export interface Waking {
   /** Whether this very event may help the pod (QueueingHint); absent = each may. */
   readonly hint?: (pod: Pod, event: ClusterEvent) => boolean;
 }
+
+const ANY = ['Add', 'Update', 'Delete'] as const;
+const OF_PODS = [
+  'UpdatePodLabel',
+  'UpdatePodScaleDown',
+  'UpdatePodSchedulingGatesEliminated',
+  'UpdatePodToleration',
+] as const;
+
+/** For a plugin that does not say what it waits for (framework/runtime, defaultEnqueueExtension). */
+export const ALL_EVENTS: readonly Waking[] = [
+  {
+    resource: 'Node',
+    actions: [...ANY, 'UpdateNodeAllocatable', 'UpdateNodeLabel', 'UpdateNodeTaint'],
+  },
+  { resource: 'AssignedPod', actions: [...ANY, ...OF_PODS] },
+  { resource: 'TargetPod', actions: ['Update', ...OF_PODS] },
+  { resource: 'PersistentVolume', actions: ANY },
+  { resource: 'PersistentVolumeClaim', actions: ANY },
+  { resource: 'StorageClass', actions: ANY },
+  { resource: 'CSINode', actions: ANY },
+];
 
 /**
  * `skip`: its filter has nothing to say either. `nodes`: no other nodes need to be asked. `filter`: its filter for this

@@ -23,7 +23,7 @@ import { nodeEvents, podEvents } from './clusterEvents';
 import { beginCycle, proceed } from './cycle';
 import { endSeries, FAILED, hearTold, tell } from './eventSeries';
 import { dropNode, dropPod, LISTED, NO_NODES, placePod, putNode, restore } from './nodeCache';
-import { isResponsible } from './plugins';
+import { isResponsible } from './profile';
 import { clockOf, happen, nodeOf, type SchedulerTurn, set } from './schedulerTurn';
 import { hearVictim } from './schedulingFailure';
 import {

@@ -5,7 +5,8 @@ import { isEnabled, isSince } from '../../../kube/release';
 import type { Pod } from '../../../kube/types';
 import type { Attempt, ClusterEvent, QueuedPod, QueuePart, SchedulingQueue } from '../types';
 import { gateOf } from './algorithm';
-import { type Configured, type Enabled, profileFor } from './plugins';
+import { ALL_EVENTS } from './framework';
+import { type Configured, type Enabled, profileFor } from './profile';
 
 /**
  * Pods without a node: who is next, who waits for its time, and who for something to happen (scheduler
@@ -217,7 +218,7 @@ function helps(
 ): boolean {
   const asked = gate === null ? refusedBy : [gate.plugin];
   return profile.some(
-    ({ plugin: { name, wokenBy = [] } }) =>
+    ({ plugin: { name, wokenBy = ALL_EVENTS } }) =>
       asked.includes(name) &&
       wokenBy.some(
         ({ resource, actions, hint }) =>

@@ -8,6 +8,7 @@ import type {
 } from '../../../../kube/types';
 import type { Lang } from '../../../../store/view';
 import { printAmount, refusalTexts, shortKey } from '../../refusalWords';
+import type { ByPlugin } from '../../schedulerConfig';
 import { requestsOf } from '../../sim/podRequests';
 import { boardTexts } from './boardTexts';
 
@@ -64,7 +65,7 @@ export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
       ),
     ];
   };
-  const byPlugin: Readonly<Record<string, readonly string[]>> = {
+  const byPlugin: ByPlugin<'filter' | 'postFilter', readonly string[]> = {
     NodeResourcesFit: Object.entries(requestsOf(pod).requests).map(
       ([resource, amount]) => `${resource} ${printAmount(resource, amount)}`,
     ),
@@ -96,6 +97,13 @@ export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
     }),
     InterPodAffinity: [...ofPods(podAffinity, words.near), ...ofPods(podAntiAffinity, words.apart)],
     DefaultPreemption: [spec.priority ? words.priority(spec.priority) : ''],
+    // What these read has its chip above, or no waiting pod has it.
+    NodeUnschedulable: [],
+    NodeName: [],
+    VolumeRestrictions: [],
+    NodeVolumeLimits: [],
+    VolumeZone: [],
+    DynamicResources: [],
   };
   return new Map(
     Object.entries(byPlugin).flatMap(([plugin, texts]) =>

@@ -12,7 +12,7 @@ import {
 } from '../../sheet';
 import type { NodeScore, Review } from '../../types';
 import { counts, type Link, letterOf } from './FailedMessage';
-import { matrixTexts } from './matrixTexts';
+import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
 import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';
 
 interface MatrixProps {
@@ -261,7 +261,7 @@ export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
     return `${refusalTexts[lang].short({ resource, ...amounts })}.`;
   });
   const passes = [
-    words.passes[plugin] ?? words.noObjection,
+    PLUGIN_WORDS[plugin]?.passes?.[lang] ?? words.noObjection,
     ...(plugin === 'NodeResourcesFit' ? room : []),
   ];
   const sentences: Readonly<Record<Verdict, readonly string[]>> = {
@@ -270,7 +270,7 @@ export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
     wouldRefuse: [unheard, words.wouldRefuse, against],
     notRun: [unheard, words.wouldPass],
     unasked: [unheard, words.wouldPass],
-    skipped: [words.skipped, words.skips[plugin] ?? words.nothingToCheck],
+    skipped: [words.skipped, PLUGIN_WORDS[plugin]?.skips?.[lang] ?? words.nothingToCheck],
   };
   const turned = row.turned.includes(plugin)
     ? [refusal ? words.passedBefore : words.refusedBefore]
@@ -289,18 +289,7 @@ function whyUnasked(
   return narrowedBy.length > 0 ? words.narrowed(narrowedBy.join(', ')) : words.enough(feasible);
 }
 
-/** Several default plugins begin alike; any other goes by its first two letters. */
-const INITIALS: Readonly<Record<string, string>> = {
-  TaintToleration: 'T',
-  NodeAffinity: 'A',
-  NodeResourcesFit: 'F',
-  VolumeBinding: 'V',
-  PodTopologySpread: 'S',
-  InterPodAffinity: 'P',
-  NodeResourcesBalancedAllocation: 'B',
-  ImageLocality: 'I',
-};
-const initialOf = (plugin: string) => INITIALS[plugin] ?? plugin.slice(0, 2);
+const initialOf = (plugin: string) => PLUGIN_WORDS[plugin]?.initial ?? plugin;
 
 interface ScoreBarProps {
   readonly score: NodeScore;

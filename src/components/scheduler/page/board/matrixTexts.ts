@@ -1,5 +1,4 @@
-/** Sentences by the names of plugins; a profile may have others. */
-const byPlugin = (texts: Readonly<Record<string, string>>) => texts;
+import type { Extending, Point } from '../../schedulerConfig';
 
 export const matrixTexts = {
   en: {
@@ -42,28 +41,8 @@ export const matrixTexts = {
     refusedBefore: 'In the attempt before, it was against this node.',
     passedBefore: 'In the attempt before, it had nothing against this node.',
     noObjection: 'It has nothing against this node.',
-    passes: byPlugin({
-      NodeUnschedulable: 'No cordon keeps the pod away.',
-      NodeName: 'The pod names no other node.',
-      TaintToleration: 'No taint keeps the pod away.',
-      NodeAffinity: 'The node has the labels that the pod requires.',
-      NodePorts: 'The pod’s host ports are free.',
-      NodeResourcesFit: 'There is room.',
-      VolumeRestrictions: 'No other pod holds its volumes exclusively.',
-      NodeVolumeLimits: 'The node can attach its volumes.',
-      VolumeBinding: 'Each of its claims has, or can get, a volume here.',
-      VolumeZone: 'None of its volumes is labelled for another zone.',
-      PodTopologySpread: 'With the pod here, the skew stays within maxSkew.',
-      InterPodAffinity: 'No required affinity or anti-affinity between pods is broken.',
-    }),
     skipped: 'Skipped.',
     nothingToCheck: 'The pod has nothing for it to check.',
-    skips: byPlugin({
-      NodeAffinity: 'The pod requires no label of a node.',
-      NodePorts: 'The pod asks for no host port.',
-      PodTopologySpread: 'The pod has no DoNotSchedule constraint.',
-      InterPodAffinity: 'The pod requires nothing of other pods, and none shuns it.',
-    }),
   },
   ko: {
     caption: (pod: string) => `${pod}에 대한 노드별, 플러그인별 판정`,
@@ -105,27 +84,100 @@ export const matrixTexts = {
     refusedBefore: '이전 시도에서는 이 필터에 걸렸어요.',
     passedBefore: '이전 시도에서는 이 필터에 걸리지 않았어요.',
     noObjection: '이 노드를 거절할 이유가 없어요.',
-    passes: byPlugin({
-      NodeUnschedulable: '파드를 막는 cordon이 없어요.',
-      NodeName: '파드가 다른 노드를 지정하지 않았어요.',
-      TaintToleration: '파드를 막는 테인트가 없어요.',
-      NodeAffinity: '파드가 요구하는 레이블이 노드에 있어요.',
-      NodePorts: '파드가 쓸 호스트 포트가 비어 있어요.',
-      NodeResourcesFit: '자리가 있어요.',
-      VolumeRestrictions: '볼륨을 독점한 다른 파드가 없어요.',
-      NodeVolumeLimits: '노드에 볼륨을 붙일 수 있어요.',
-      VolumeBinding: '모든 클레임이 여기서 볼륨을 얻을 수 있어요.',
-      VolumeZone: '다른 존의 레이블이 붙은 볼륨이 없어요.',
-      PodTopologySpread: '여기에 두어도 차이가 maxSkew 이내예요.',
-      InterPodAffinity: '파드 사이의 필수 어피니티와 안티어피니티를 어기지 않아요.',
-    }),
     skipped: '건너뛰었어요.',
     nothingToCheck: '이 파드에는 검사할 것이 없어요.',
-    skips: byPlugin({
-      NodeAffinity: '파드가 노드의 레이블을 요구하지 않아요.',
-      NodePorts: '파드가 호스트 포트를 쓰지 않아요.',
-      PodTopologySpread: '파드에 DoNotSchedule 제약이 없어요.',
-      InterPodAffinity: '다른 파드에 요구하는 것도, 이 파드를 피하는 파드도 없어요.',
-    }),
   },
+};
+
+type Sentence = Readonly<Record<keyof typeof matrixTexts, string>>;
+interface PluginWords {
+  /** On its part of a score's bar: many names begin alike. */
+  readonly initial?: string;
+  /** Of a node that its filter passes; null = it has no column. */
+  readonly passes?: Sentence | null;
+  /** Why it has nothing to check, where there is more to say than that. */
+  readonly skips?: Sentence;
+}
+type Needs<P extends Point, K extends keyof PluginWords> = Record<
+  Extending<P>,
+  PluginWords & Required<Pick<PluginWords, K>>
+>;
+
+export const PLUGIN_WORDS: Readonly<
+  Record<string, PluginWords> & Needs<'filter', 'passes'> & Needs<'score', 'initial'>
+> = {
+  NodeUnschedulable: {
+    passes: { en: 'No cordon keeps the pod away.', ko: '파드를 막는 cordon이 없어요.' },
+  },
+  NodeName: {
+    passes: { en: 'The pod names no other node.', ko: '파드가 다른 노드를 지정하지 않았어요.' },
+  },
+  TaintToleration: {
+    initial: 'T',
+    passes: { en: 'No taint keeps the pod away.', ko: '파드를 막는 테인트가 없어요.' },
+  },
+  NodeAffinity: {
+    initial: 'A',
+    passes: {
+      en: 'The node has the labels that the pod requires.',
+      ko: '파드가 요구하는 레이블이 노드에 있어요.',
+    },
+    skips: {
+      en: 'The pod requires no label of a node.',
+      ko: '파드가 노드의 레이블을 요구하지 않아요.',
+    },
+  },
+  NodePorts: {
+    passes: { en: 'The pod’s host ports are free.', ko: '파드가 쓸 호스트 포트가 비어 있어요.' },
+    skips: { en: 'The pod asks for no host port.', ko: '파드가 호스트 포트를 쓰지 않아요.' },
+  },
+  NodeResourcesFit: { initial: 'F', passes: { en: 'There is room.', ko: '자리가 있어요.' } },
+  VolumeRestrictions: {
+    passes: {
+      en: 'No other pod holds its volumes exclusively.',
+      ko: '볼륨을 독점한 다른 파드가 없어요.',
+    },
+  },
+  NodeVolumeLimits: {
+    passes: { en: 'The node can attach its volumes.', ko: '노드에 볼륨을 붙일 수 있어요.' },
+  },
+  VolumeBinding: {
+    initial: 'V',
+    passes: {
+      en: 'Each of its claims has, or can get, a volume here.',
+      ko: '모든 클레임이 여기서 볼륨을 얻을 수 있어요.',
+    },
+  },
+  VolumeZone: {
+    passes: {
+      en: 'None of its volumes is labelled for another zone.',
+      ko: '다른 존의 레이블이 붙은 볼륨이 없어요.',
+    },
+  },
+  PodTopologySpread: {
+    initial: 'S',
+    passes: {
+      en: 'With the pod here, the skew stays within maxSkew.',
+      ko: '여기에 두어도 차이가 maxSkew 이내예요.',
+    },
+    skips: {
+      en: 'The pod has no DoNotSchedule constraint.',
+      ko: '파드에 DoNotSchedule 제약이 없어요.',
+    },
+  },
+  InterPodAffinity: {
+    initial: 'P',
+    passes: {
+      en: 'No required affinity or anti-affinity between pods is broken.',
+      ko: '파드 사이의 필수 어피니티와 안티어피니티를 어기지 않아요.',
+    },
+    skips: {
+      en: 'The pod requires nothing of other pods, and none shuns it.',
+      ko: '다른 파드에 요구하는 것도, 이 파드를 피하는 파드도 없어요.',
+    },
+  },
+  DynamicResources: { passes: null },
+  NodeResourcesBalancedAllocation: { initial: 'B' },
+  ImageLocality: { initial: 'I' },
+  Expression: { initial: 'Ex' },
 };

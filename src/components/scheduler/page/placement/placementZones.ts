@@ -3,7 +3,7 @@ import { printDuration } from '../../../../ui/narration';
 import { short } from '../../../explanation';
 import { type KubeletView, ZONE } from '../../../kubelet/types';
 import type { PlacementView, StagedNode, StagedPod } from '../../placement';
-import { tolerates } from '../../sim/plugins/taints';
+import { tolerates } from '../../sim/taints';
 import { isWaiting, SEAM, type Stage } from './placementFrame';
 import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from './placementMarks';
 import { cpuOf, namesOf, needsOf, sayNode, texts } from './placementWords';

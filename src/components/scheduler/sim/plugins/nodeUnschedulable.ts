@@ -1,6 +1,6 @@
 import type { Node, Taint } from '../../../../kube/types';
 import { type PluginFactory, unresolvable } from '../framework';
-import { tolerates } from './taints';
+import { tolerates } from '../taints';
 
 /** What a cordon stands for. */
 export const UNSCHEDULABLE: Taint = {

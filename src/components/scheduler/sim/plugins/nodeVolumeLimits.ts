@@ -2,7 +2,7 @@ import { type CSINode, claimsOf, driverOf, MIGRATED } from '../../../../kube/sto
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Refusal, Snapshot } from '../../types';
 import { type PluginFactory, unschedulable } from '../framework';
-import { claimIn, classIn, isOwnClaim, volumeIn } from './volumes';
+import { claimIn, classIn, isOwnClaim, volumeIn } from '../volumes';
 
 /** A driver attaches only so many volumes to a node, as its CSINode says (plugins/nodevolumelimits/csi.go). */
 export const nodeVolumeLimits: PluginFactory = () => ({

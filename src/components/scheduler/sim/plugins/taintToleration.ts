@@ -2,7 +2,7 @@ import { isSince } from '../../../../kube/release';
 import type { Node, Pod, Taint } from '../../../../kube/types';
 import { normalizedReverse, type PluginFactory, unresolvable } from '../framework';
 import { nodesOf } from '../nodeCache';
-import { tolerates } from './taints';
+import { tolerates } from '../taints';
 
 /** Taints keep pods away that do not tolerate them (plugins/tainttoleration). */
 export const taintToleration: PluginFactory = (release) => ({

@@ -25,8 +25,8 @@ import type { KubeObject, Node, NodeSelectorTerm, Pod } from '../../../../kube/t
 import type { Values } from '../../../explanation';
 import type { Refusal, Snapshot } from '../../types';
 import { type PluginFactory, type PreBinding, type PreBound, unresolvable } from '../framework';
+import { claimIn, classIn, isDelayed, isOwnClaim, noClaim, volumeIn } from '../volumes';
 import { unmetBy } from './nodeAffinity';
-import { claimIn, classIn, isDelayed, isOwnClaim, noClaim, volumeIn } from './volumes';
 
 interface VolumeBindingArgs {
   readonly bindTimeoutSeconds?: number;

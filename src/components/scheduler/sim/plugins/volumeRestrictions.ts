@@ -1,7 +1,7 @@
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo } from '../../types';
 import { type PluginFactory, unschedulable } from '../framework';
-import { claimIn, isOwnClaim, namedClaimsOf, noClaim } from './volumes';
+import { claimIn, isOwnClaim, namedClaimsOf, noClaim } from '../volumes';
 
 /** Some disks serve one pod of a node, and some claims one pod of the whole cluster (plugins/volumerestrictions). */
 export const volumeRestrictions: PluginFactory = () => ({

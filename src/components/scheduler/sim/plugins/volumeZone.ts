@@ -12,7 +12,7 @@ import {
   namedClaimsOf,
   noClaim,
   volumeIn,
-} from './volumes';
+} from '../volumes';
 
 /** Before volumes had a node affinity, their labels said where they are (plugins/volumezone). */
 export const volumeZone: PluginFactory = () => ({

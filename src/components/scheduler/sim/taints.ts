@@ -1,4 +1,4 @@
-import type { Pod, Taint, Toleration } from '../../../../kube/types';
+import type { Pod, Taint, Toleration } from '../../../kube/types';
 
 /** Which taints a pod tolerates (component-helpers scheduling/corev1/helpers.go, api core/v1/toleration.go). */
 

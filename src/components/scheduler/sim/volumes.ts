@@ -1,14 +1,14 @@
-import { keyOf } from '../../../../kube/api';
+import { keyOf } from '../../../kube/api';
 import {
   claimsOf,
   classOf,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
-} from '../../../../kube/storage';
-import type { Pod } from '../../../../kube/types';
-import type { ClusterEvent, Refusal, Snapshot } from '../../types';
-import { unresolvable } from '../framework';
+} from '../../../kube/storage';
+import type { Pod } from '../../../kube/types';
+import type { ClusterEvent, Refusal, Snapshot } from '../types';
+import { unresolvable } from './framework';
 
 /** What the four volume plugins look up. Each cache holds its own kind. */
 

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { HURDLES, REASONS } from '../../../src/components/scheduler/pending/knownReasons';
+import { extending, POINTS, type Point } from '../../../src/components/scheduler/schedulerConfig';
+import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
+import { profileOf } from '../../../src/components/scheduler/sim/profile';
+
+const RELEASE = { minor: 34, patch: 9, featureGates: {} };
+
+/** Points that the real plugin extends, so that a profile may name it there, and where ours has nothing to do. */
+const IDLE: Readonly<Record<string, readonly Point[]>> = {
+  VolumeBinding: ['preScore', 'score'],
+  DynamicResources: ['preEnqueue', 'preFilter', 'filter', 'reserve', 'preBind'],
+  DefaultPreemption: ['preEnqueue'],
+};
+
+it.each(Object.entries(PLUGINS))('%s has the hooks that the registry says', (name, create) => {
+  const plugin = create(RELEASE);
+  expect(plugin.name).toBe(name);
+  const registered = POINTS.filter((point) => extending(point).includes(name));
+  const hooks = new Set(POINTS.filter((point) => point in plugin));
+  // The first half may return the second, and `preScore` may be there for that alone.
+  if (hooks.has('preFilter')) hooks.add('filter');
+  if (hooks.has('preScore')) hooks.add('score');
+  if (!registered.includes('preScore')) hooks.delete('preScore');
+  expect([...hooks, ...(IDLE[name] ?? [])].sort()).toEqual(registered.sort());
+  expect(
+    hooks.has('filter') && hooks.has('postFilter'),
+    'a profile is one list for the orders of Filter and PostFilter: see pluginsOf',
+  ).toBe(false);
+});
+
+it('a plugin that is no default is only in a profile that enables it', () => {
+  const enabled = [{ name: 'Expression' }];
+  const has = [{}, { plugins: { multiPoint: { enabled } } }].map((written) =>
+    profileOf(RELEASE, written).some(({ plugin }) => plugin.name === 'Expression'),
+  );
+  expect(has).toEqual([false, true]);
+});
+
+it('each filter has a reason that a pasted event is read by', () => {
+  const known = Object.values(REASONS).map(({ hurdle }) => hurdle);
+  expect(HURDLES.filter((one) => !known.includes(one))).toEqual([]);
+});
