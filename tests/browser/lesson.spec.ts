@@ -285,7 +285,7 @@ test('picture and board say that a kubelet has rejected the pod of a task', asyn
   await page.getByRole('button', { name: 'Show the scheduler’s board' }).click();
   await expect(page.locator('.board')).toContainText('OutOfcpu');
   await page.getByRole('button', { name: 'picture', exact: true }).click();
-  await expect(page.locator('[data-panel]')).toHaveAttribute('data-panel', 'placement');
+  await expect(page.locator('.panel-space')).toHaveAttribute('data-panel', 'placement');
 });
 
 test('V unfolds the numbers behind the picture, Esc closes them, and a question hides them', async ({
