@@ -1,8 +1,10 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { memberName } from '../components/etcd/members';
+import { storedObjects } from '../components/apiserver/objects';
+import { memberName, membersIn, newestStore } from '../components/etcd/members';
 import { partsOf } from '../components/list';
 import { canonicalJson } from '../kernel/json';
 import { lineHasher } from '../kernel/sha256';
+import type { Pod } from '../kube/types';
 import { BOUNDS, boundsUpTo } from '../player/bounds';
 import { gapsOf } from '../player/gaps';
 import type { History } from '../player/history';
@@ -142,6 +144,26 @@ function kubernetesLines({ kubectl, pods }: Outcome): string[] {
   ];
 }
 
+/** Why pods end without a node, in the words of their condition; those with the same words share a line. */
+function pendingLines({ last }: History): string[] {
+  const names = new Map<string, string[]>();
+  const pods = storedObjects(newestStore(membersIn(last))).filter(
+    (one): one is Pod => one.kind === 'Pod',
+  );
+  for (const { metadata, spec, status } of pods) {
+    if (spec.nodeName) continue;
+    const said = status.conditions?.find(({ type }) => type === 'PodScheduled');
+    const why = said
+      ? `${said.reason}: ${said.message}`
+      : `no word from a scheduler called ${spec.schedulerName}`;
+    names.set(why, [...(names.get(why) ?? []), metadata.name]);
+  }
+  return [...names].map(
+    ([why, [first, ...more]]) =>
+      `    ${first} ${more.length > 0 ? `and ${more.length} more are` : 'is'} Pending, ${why}`,
+  );
+}
+
 function summary(
   history: History,
   outcome: Outcome,
@@ -167,7 +189,7 @@ function summary(
       `  ${name}  ${client.ok} ok, ${client.failed} failed, ${client.unknown} unknown  ${client.last.text}`,
     );
   }
-  lines.push(...kubernetesLines(outcome));
+  lines.push(...kubernetesLines(outcome), ...pendingLines(history));
   for (const { ok, path, expected, actual } of expectations) {
     lines.push(
       `  ${ok ? '✓' : '✕'} ${path} ${expected}${ok ? '' : `, but is ${JSON.stringify(actual)}`}`,

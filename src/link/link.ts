@@ -27,6 +27,8 @@ export interface LinkView {
   readonly step?: number;
   /** Panels from left to right. */
   readonly panels?: readonly string[];
+  /** The view in front, of a panel that has several. */
+  readonly tab?: string;
   readonly focus?: string;
   readonly lang?: 'en' | 'ko';
   readonly theme?: 'light' | 'dark' | 'projector';
@@ -70,6 +72,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('seed', view.seed?.toString());
   add('step', view.step?.toString());
   add('p', view.panels?.join(','));
+  add('tab', view.tab);
   add('f', view.focus);
   add('lang', view.lang);
   add('theme', view.theme);
@@ -202,6 +205,11 @@ const FIELDS: Readonly<Record<string, Field>> = {
     name: 'panels',
     read: (text) => (/^[a-z-]+(,[a-z-]+)*$/.test(text) ? text.split(',') : null),
     help: 'write panels such as raft',
+  },
+  tab: {
+    name: 'tab',
+    read: (text) => (/^[a-z]+$/.test(text) ? text : null),
+    help: 'write a tab such as queue',
   },
   f: {
     name: 'focus',

@@ -1,4 +1,4 @@
-/** How the viewer wants to see it. Outlives a scenario; only rate and table view start anew. */
+/** How the viewer wants to see it. Outlives a scenario; only rate, tab and table view start anew. */
 
 import type { Rate } from '../player/pace';
 
@@ -15,6 +15,8 @@ export interface View {
   readonly compress: boolean;
   readonly reducedMotion: boolean;
   readonly tableView: boolean;
+  /** The view in front, of a panel that has several; one that it does not have stands for its first. */
+  readonly tab: string;
   /** null = what the width of the window suggests: a column when it fits, else closed. */
   readonly inspectorOpen: boolean | null;
   readonly keysOpen: boolean;
@@ -75,6 +77,7 @@ export const defaultView: View = {
   compress: true,
   reducedMotion: false,
   tableView: false,
+  tab: '',
   inspectorOpen: null,
   keysOpen: false,
   paletteOpen: false,

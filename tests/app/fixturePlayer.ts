@@ -169,6 +169,7 @@ export class FixturePlayer implements Player {
         unowned: { first: [], count: 0 },
       },
       schedulingSheet: null,
+      schedulingTrial: null,
       schedulingFloor: null,
       schedulingTree: null,
       schedulingComparison: null,

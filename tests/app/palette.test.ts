@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { buttonsOf, tellDone } from '../../src/app/acting/branchTexts';
+import { linkOf } from '../../src/app/sharing/address';
 import { entriesOf, matching } from '../../src/app/shell/entries';
 import { type Entry, type Hands, search } from '../../src/app/shell/entry';
 import {
@@ -9,6 +11,7 @@ import {
   isPrinting,
   keyRows,
 } from '../../src/app/shell/keymap';
+import { placedApart } from '../../src/store/beside';
 import { currentBranch } from '../../src/store/branches';
 import { namedPanels } from '../../src/store/shownPanels';
 import { select } from '../../src/store/store';
@@ -280,4 +283,35 @@ it('finds a word of the glossary at home, and leads only to a lesson that there 
       .find(({ id }) => id === 'word/partition')
       ?.run(hands);
   expect(followed).toEqual(['/s/minority-leader']);
+});
+
+it('leads from the scheduler’s words to a tab of its board, where a challenge is told in its own words', async () => {
+  const home = await stage('#/', 'score', 'two-of-six');
+  const entries = entriesOf(home.store.getState(), await home.library.list());
+  for (const word of [
+    'scoring',
+    'backoff',
+    'plugin',
+    'queue',
+    'CEL',
+    'expression',
+    'ImageLocality',
+  ])
+    expect(ids(search(entries, word)).join(), word).toContain('view/board/');
+  const followed: string[] = [];
+  entries
+    .find(({ id }) => id === 'view/board/scoring')
+    ?.run(handsOf(home, { follow: (to) => followed.push(to) }));
+  const { store, session } = await stage(`#${followed[0]}`, 'score');
+  expect((await linkOf(store.getState())).view.tab).toBe('scoring');
+
+  const buttons = buttonsOf(store.getState());
+  const { actions, label } = buttons?.[0] ?? expect.fail('no button');
+  expect(tellDone([...actions, ...actions], 'ko', buttons)).toBe(`“${label.ko}”, “${label.ko}”`);
+  const before = store.getState().instant.objects;
+  session.step({ at: 25e6 });
+  await session.settled();
+  expect(placedApart(before, store.getState().instant.objects)).toEqual([
+    { pod: 'model', here: 'node-2', there: 'node-1' },
+  ]);
 });

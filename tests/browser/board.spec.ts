@@ -20,6 +20,8 @@ test('the board says why, by pointer and by keyboard', async ({ page }) => {
   const why = page.locator('.ng-why');
   const button = (name: string) => page.locator('#stage').getByRole('button', { name });
 
+  await expect(page.locator('[data-acting] summary').first()).toHaveText('scheduler');
+
   await test.step('each fragment lights as many nodes as it says, and a node its fragments', async () => {
     await expect(page.locator('[data-new=true]')).toHaveText('+ tolerates maintenance');
     await button('Earlier attempt').click();
@@ -43,6 +45,7 @@ test('the board says why, by pointer and by keyboard', async ({ page }) => {
     expect((await snapshot(page)).at).toBe(8e6);
     await expectAccessible(page);
     await button('go to 5.').click();
+    await button('Queue').click();
     await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout-2');
   });
 
@@ -77,6 +80,7 @@ for (const theme of FULL ? (['light', 'dark', 'projector'] as const) : [])
     await openBoard(page, theme);
     const views = {
       Matrix: '.ng-matrix',
+      Scoring: '.ng-brief',
       Packing: '.board-floor',
       Topology: '.board-tree',
       Profiles: '.board-both',

@@ -10,6 +10,7 @@ import { sim } from '../../src/cli/sim';
 import { formatLink } from '../../src/link/link';
 import { packActions } from '../../src/scenario/packing';
 import { conformance } from '../conformance/command';
+import { BOARD } from '../support/boardScenario';
 
 /** What a process would say and end with, without one: each costs more than most of these commands. */
 async function run(command: Command, args: readonly string[], input = '') {
@@ -48,6 +49,12 @@ describe('npm run sim', () => {
     });
     expect(said.expectations.every(({ ok }: { ok: boolean }) => ok)).toBe(true);
     expect(readFileSync(trace, 'utf8').trim().split('\n')).toHaveLength(said.outcome.events.total);
+  });
+
+  test('says why pods end Pending', async () => {
+    const { stdout } = await run(sim, ['-', '--until', '6s'], JSON.stringify(BOARD));
+    expect(stdout).toMatch(/checkout-2 is Pending, Unschedulable: 0\/\d+ nodes are available/);
+    expect(stdout).toContain('mailer is Pending, no word from a scheduler called typo');
   });
 
   test('says of each store of a laboratory what it did, and writes histories that it reads itself', async () => {

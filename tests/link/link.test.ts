@@ -16,6 +16,7 @@ const view = fc.record(
     seed: fc.integer({ min: 0, max: 4_294_967_295 }),
     step: fc.integer({ min: 0, max: 99 }),
     panels: fc.constantFrom(['raft'], ['raft', 'net']),
+    tab: fc.constant('queue'),
     focus: fc.constantFrom('etcd/e1', 'etcd/e2/105', 'client/c1'),
     lang: fc.constantFrom('en' as const, 'ko' as const),
     theme: fc.constantFrom('light' as const, 'dark' as const, 'projector' as const),

@@ -11,6 +11,7 @@ import { marksOf, planOf } from '../../src/components/scheduler/page/board/packi
 import { QueueStrip } from '../../src/components/scheduler/page/board/QueueStrip';
 import { printAmount } from '../../src/components/scheduler/refusalWords';
 import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
+import { tuned } from '../../src/components/scheduler/schedulerConfig';
 import { itemAt, type Shelf, sheetOf, verdictOf } from '../../src/components/scheduler/sheet';
 import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
 import { profileOf } from '../../src/components/scheduler/sim/plugins';
@@ -176,6 +177,30 @@ describe('in a run', () => {
     expect(all(sheet?.rows)[0]).toMatchObject({ name: 'node-a3', turned: ['TaintToleration'] });
   });
 
+  test('a pod that is being bound is in flight, not in the active queue', async () => {
+    const { boardAt, player } = await run;
+    await player.seek({ step: Number((await boardAt(8, pod)).attempts[1]?.event) + 1 });
+    const { queues } = await player.query('schedulingBoard', { pod, search: '' });
+    expect(queues[0]?.lanes).toMatchObject({
+      inFlight: { first: [{ key: pod }] },
+      active: { count: 0 },
+    });
+  });
+
+  test('a rule is tried before any scheduler has it, and one that fails says so', async () => {
+    const { boardAt, player } = await run;
+    await boardAt(8);
+    const tried = async (expression: string) =>
+      (await player.query('schedulingTrial', {
+        pod: 'default/mailer',
+        profile: tuned({}, { expression, weights: { Expression: 9 } }),
+      })) ?? expect.fail('no sheet');
+    const last = all((await tried('0')).rows).findLast(({ score }) => score !== null)?.name;
+    expect((await tried(`node.name == '${last}' ? 100 : 0`)).tied).toEqual([last]);
+    const failed = await tried("node.labels.power == 'green' ? 100 : 0");
+    expect(failed.error).toContain('power');
+  });
+
   test('a pod that is carried is not in its own way, and sticks out where it lacks room', async () => {
     const { boardAt, player } = await run;
     await boardAt(8);
@@ -248,6 +273,27 @@ function Both({ review }: { readonly review: Review }) {
     </>
   );
 }
+
+test('bars leave out what all nodes share, and a picked score shows its operands', () => {
+  const { pod, snapshot } = caseOf(podOf('web', '1', '2Gi'), [
+    ...nodesOf(2),
+    podOf('db', '2', '4Gi', { nodeName: 'n1000' }),
+  ]);
+  const box = mount(<Both review={reviewOf(profile, pod, snapshot)} />);
+  const said = (selector: string) =>
+    [...box.querySelectorAll(selector)].map((one) => one.textContent.trim());
+  expect(said('.ng-shared, .ng-bar, .ng-total')).toEqual([
+    '+400 for all',
+    'F 75',
+    '75',
+    'F 25',
+    '25',
+  ]);
+  pressControlEnd(box.querySelector('[role=grid]'));
+  expect(said('.ng-scores small')[0]).toBe(
+    'LeastAllocated: mean(cpu 1 − 3/4 → 25, memory 1 − 6Gi/8Gi → 25)',
+  );
+});
 
 describe('among 600 nodes', () => {
   const found = caseOf(podOf('web', '1', '1Gi'), nodesOf(600));

@@ -17,7 +17,7 @@ import { useToolbar } from '../../ui/useToolbar';
 import { LastLine } from './LastLine';
 import { PointerMenu } from './PointerMenu';
 import { texts } from './texts';
-import { useMember, useTarget } from './useTarget';
+import { useIsAtBoard, useMember, useTarget } from './useTarget';
 import { AtMember, Field, KEY_MAX, keyProblem, Send, WriteForm } from './WriteForm';
 
 type Sheet = 'member' | 'apply' | 'read' | 'members' | 'rules';
@@ -31,6 +31,11 @@ export default function ActingBar() {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const proposing = useOrreryState(({ view }) => view.proposing);
   const hasNodes = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
+  const isMemberSelected = useOrreryState(
+    ({ selection }) => selection?.kind === 'entity' && selection.id.startsWith('etcd/'),
+  );
+  // Above the scheduler's board, Raft's "Rules" would be taken for the scheduler's.
+  const hasEtcd = !useIsAtBoard() || isMemberSelected || proposing;
   const [open, setOpen] = useState<Sheet | null>(null);
   const { ref, handlers, leave } = useToolbar();
   const isByHand = useRef(false);
@@ -72,18 +77,27 @@ export default function ActingBar() {
             <ApplyForm onDone={done(apply.onOpen)} />
           </Menu>
         )}
-        <Menu label={words.write} title={words.sendWrite} isOpen={proposing} onOpen={setProposing}>
-          <WriteForm onDone={done(setProposing)} />
-        </Menu>
-        <Menu label={words.read} title={words.sendRead} {...read}>
-          <ReadForm onDone={done(read.onOpen)} />
-        </Menu>
-        <Menu label={words.members} title={words.members} {...members}>
-          <MembersSheet onDone={done(members.onOpen)} />
-        </Menu>
-        <Menu label={words.rules} title={words.rules} {...sheet('rules')}>
-          <RulesSheet />
-        </Menu>
+        {hasEtcd && (
+          <>
+            <Menu
+              label={words.write}
+              title={words.sendWrite}
+              isOpen={proposing}
+              onOpen={setProposing}
+            >
+              <WriteForm onDone={done(setProposing)} />
+            </Menu>
+            <Menu label={words.read} title={words.sendRead} {...read}>
+              <ReadForm onDone={done(read.onOpen)} />
+            </Menu>
+            <Menu label={words.members} title={words.members} {...members}>
+              <MembersSheet onDone={done(members.onOpen)} />
+            </Menu>
+            <Menu label={words.rules} title={words.rules} {...sheet('rules')}>
+              <RulesSheet />
+            </Menu>
+          </>
+        )}
       </div>
       <LastLine />
       <PointerMenu />

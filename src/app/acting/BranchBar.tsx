@@ -3,10 +3,11 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { type Branch, currentBranch, LABEL_MAX } from '../../store/branches';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useToolbar } from '../../ui/useToolbar';
-import { byLetter, deedWords, texts, titleOf, wordsOf } from './branchTexts';
+import { buttonsOf, byLetter, deedWords, texts, titleOf, wordsOf } from './branchTexts';
 
 /** The futures of this run: which one is on the stage, the others, and what can be taken back. */
 export default function BranchBar() {
+  const buttons = useOrreryState(buttonsOf);
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const branches = useOrreryState((state) => state.branches);
@@ -47,7 +48,7 @@ export default function BranchBar() {
               aria-current={branch.name === current.name ? 'true' : undefined}
               onClick={() => void session.switchBranch(branch.name)}
             >
-              <b>{branch.name}</b> <span>{wordsOf(branch, list, lang)}</span>
+              <b>{branch.name}</b> <span>{wordsOf(branch, list, lang, buttons)}</span>
             </button>
           ),
         )}
@@ -82,7 +83,7 @@ export default function BranchBar() {
             title="Ctrl+Z"
             onClick={() => void session.undo()}
           >
-            {words.undo(deedWords(last.deed, last.forest.list, lang))}
+            {words.undo(deedWords(last.deed, last.forest.list, lang, buttons))}
           </button>
         )}
         {next !== undefined && (
@@ -93,7 +94,7 @@ export default function BranchBar() {
             title="Ctrl+Shift+Z"
             onClick={() => void session.redo()}
           >
-            {words.redo(deedWords(next.deed, next.forest.list, lang))}
+            {words.redo(deedWords(next.deed, next.forest.list, lang, buttons))}
           </button>
         )}
         {other !== undefined && (
@@ -102,7 +103,7 @@ export default function BranchBar() {
             data-tool
             data-compare
             aria-pressed={isSplit}
-            title={isSplit ? words.alone : words.compareWith(titleOf(other, list, lang))}
+            title={isSplit ? words.alone : words.compareWith(titleOf(other, list, lang, buttons))}
             onClick={() => void session.compareWith(isSplit ? null : other.name)}
           >
             {isSplit ? words.alone : words.compare} <kbd>D</kbd>
@@ -116,7 +117,7 @@ export default function BranchBar() {
       )}
       {gaveWay !== null && (
         <p className="branch-note" role="status">
-          {words.gaveWay(titleOf(gaveWay, last?.forest.list ?? list, lang))}
+          {words.gaveWay(titleOf(gaveWay, last?.forest.list ?? list, lang, buttons))}
         </p>
       )}
     </section>

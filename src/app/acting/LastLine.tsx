@@ -3,13 +3,14 @@ import { HAND } from '../../components/client/types';
 import type { EventView, TimelineView } from '../../components/contract';
 import type { Command } from '../../components/kubectl/types';
 import type { Action } from '../../components/list';
-import { tellAction, verbOf } from '../../components/list';
+import { verbOf } from '../../components/list';
 import type { UserAction } from '../../scenario/types';
 import { obstacleToActing } from '../../store/acting';
 import { clientOf } from '../../store/selectors';
 import { printDuration, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { goTo } from '../inspector/walking';
+import { tellDone } from './branchTexts';
 import { texts } from './texts';
 
 const SECOND = 1_000_000;
@@ -55,7 +56,7 @@ function Newest({ now }: { now: number }) {
     <p className="last-line" data-last={last.kind}>
       <b>{words.you}</b>
       {last.kind === 'deed' ? (
-        <span>{tellAction(last.action, lang)}</span>
+        <span>{tellDone([last.action], lang, input.scenario.closing?.deeds)}</span>
       ) : (
         <Heard last={last} now={now} lang={lang} />
       )}

@@ -1,11 +1,11 @@
 import type { EventView } from '../../components/contract';
-import type { Beside } from '../../store/beside';
+import { type Beside, placedApart } from '../../store/beside';
 import type { Branch } from '../../store/branches';
 import { horizonOf } from '../../store/store';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { goTo } from '../inspector/walking';
-import { byLetter, texts, titleOf, wordsOf } from './branchTexts';
+import { buttonsOf, byLetter, texts, titleOf, wordsOf } from './branchTexts';
 
 interface SideHeadProps {
   readonly branch: Branch;
@@ -22,13 +22,14 @@ interface SideHeadProps {
 
 /** Which branch a side shows; of the other side one may choose it. */
 export function SideHead(props: SideHeadProps) {
+  const buttons = useOrreryState(buttonsOf);
   const { branch, list, side, at, isTab, isShown, onShow, onChoose } = props;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
   const name = (
     <>
-      <b>{branch.name}</b> <span>{wordsOf(branch, list, lang)}</span>
+      <b>{branch.name}</b> <span>{wordsOf(branch, list, lang, buttons)}</span>
     </>
   );
   const others = byLetter(list).filter((one) => one.name !== store.getState().branches.current);
@@ -50,7 +51,7 @@ export function SideHead(props: SideHeadProps) {
         >
           {others.map((one) => (
             <option key={one.name} value={one.name}>
-              {titleOf(one, list, lang)}
+              {titleOf(one, list, lang, buttons)}
             </option>
           ))}
         </select>
@@ -61,7 +62,7 @@ export function SideHead(props: SideHeadProps) {
 
 /** Where two branches part: the first event that each has for itself, and what differs at this moment. */
 export function WhatChanged({
-  beside: { name, divergence },
+  beside: { name, divergence, objects },
   unlike,
 }: {
   beside: Beside;
@@ -79,6 +80,16 @@ export function WhatChanged({
   const names = [...unlike].flatMap((id) =>
     id.includes('/') ? [id.slice(id.indexOf('/') + 1)] : [],
   );
+  // Where pods went says more than the first events that differ, which are mostly about leases.
+  const placed = useOrreryState(({ instant }) => {
+    const all = placedApart(instant.objects, objects);
+    const told = all
+      .slice(0, 2)
+      .map(({ pod, here, there }) =>
+        words.placed(pod, `${here || 'Pending'} (${current}), ${there || 'Pending'} (${name})`),
+      );
+    return [...told, ...(all.length > 2 ? [words.morePlaced(all.length - 2)] : [])].join(' ');
+  });
   // What an open question hides stays hidden here too.
   const isHidden = divergence !== null && horizon !== null && parting > horizon;
 
@@ -95,9 +106,11 @@ export function WhatChanged({
           ? words.same
           : isHidden
             ? words.hidden
-            : `${words.partAt(printTime(parting))} ${names.length === 0 ? words.agree : words.differs(names.join(', '))}`}
+            : placed !== ''
+              ? `${placed} ${words.partAt(printTime(parting))}`
+              : `${words.partAt(printTime(parting))} ${names.length === 0 ? words.agree : words.differs(names.join(', '))}`}
       </p>
-      {divergence !== null && !isHidden && (
+      {divergence !== null && !isHidden && placed === '' && (
         <ul>
           <First
             branch={current}

@@ -1,7 +1,9 @@
 import { withParticle } from '../../components/korean';
-import { tellActions } from '../../components/list';
-import type { UserAction } from '../../scenario/types';
+import { type Action, tellActions } from '../../components/list';
+import { canonicalJson } from '../../kernel/json';
+import type { Scenario, UserAction } from '../../scenario/types';
 import type { Branch, Deed } from '../../store/branches';
+import type { State } from '../../store/store';
 import type { Lang } from '../../store/view';
 
 interface BranchTexts {
@@ -26,6 +28,8 @@ interface BranchTexts {
   readonly onlyOne: string;
   readonly split: string;
   readonly beside: string;
+  readonly placed: (pod: string, places: string) => string;
+  readonly morePlaced: (count: number) => string;
   readonly changed: string;
   readonly same: string;
   readonly hidden: string;
@@ -59,6 +63,8 @@ const en: BranchTexts = {
     'There is nothing to compare yet. Act on the cluster: the future that you leave stays here.',
   split: 'Two branches side by side',
   beside: 'Branch beside',
+  placed: (pod, places) => `Pod ${pod}: ${places}.`,
+  morePlaced: (count) => `And ${count} more.`,
   changed: 'What changed?',
   same: 'The same so far: up to the end of the run both branches go the same way.',
   hidden: 'The two part behind the open question.',
@@ -91,6 +97,8 @@ const ko: BranchTexts = {
   onlyOne: '아직 비교할 것이 없어요. 클러스터에 무언가 해 보면, 떠나온 미래가 여기 남아요.',
   split: '나란한 두 갈래',
   beside: '옆에 둘 갈래',
+  placed: (pod, places) => `파드 ${pod}: ${places}.`,
+  morePlaced: (count) => `그 밖에 ${count}개.`,
   changed: '무엇이 달라졌나요?',
   same: '아직 같아요. 실행이 끝날 때까지 두 갈래가 같은 길을 가요.',
   hidden: '두 갈래는 열린 질문 뒤에서 갈라져요.',
@@ -102,16 +110,48 @@ const ko: BranchTexts = {
 
 export const texts: Readonly<Record<Lang, BranchTexts>> = { en, ko };
 
+type Buttons = NonNullable<Scenario['closing']>['deeds'] | undefined;
+
+/** Those of the lesson's challenge. */
+export function buttonsOf({ run }: State): Buttons {
+  return run?.input.scenario.closing?.deeds;
+}
+
+/** What a button did goes by the button's words: whoever let a node join has not heard of `restart`. */
+export function tellDone(actions: readonly Action[], lang: Lang, buttons: Buttons): string {
+  for (const i of actions.keys())
+    for (const { label, actions: own } of buttons ?? []) {
+      const end = i + own.length;
+      if (end === i || canonicalJson(actions.slice(i, end)) !== canonicalJson(own)) continue;
+      const tell = (some: readonly Action[]) =>
+        some.length > 0 ? tellDone(some, lang, buttons) : [];
+      return [tell(actions.slice(0, i)), `“${label[lang]}”`, tell(actions.slice(end))]
+        .flat()
+        .join(', ');
+    }
+  return tellActions(actions, lang);
+}
+
 /** Its name if it was given one, else what was done in it since it left its parent. */
-export function wordsOf(branch: Branch, list: readonly Branch[], lang: Lang): string {
+export function wordsOf(
+  branch: Branch,
+  list: readonly Branch[],
+  lang: Lang,
+  buttons?: Buttons,
+): string {
   if (branch.label !== '') return branch.label;
   if (branch.parent === null) return texts[lang].original;
-  return tellActions(ownActions(branch, list), lang);
+  return tellDone(ownActions(branch, list), lang, buttons);
 }
 
 /** `B stop e4`: for places where a branch is named in one word. */
-export function titleOf(branch: Branch, list: readonly Branch[], lang: Lang): string {
-  return `${branch.name} ${wordsOf(branch, list, lang)}`;
+export function titleOf(
+  branch: Branch,
+  list: readonly Branch[],
+  lang: Lang,
+  buttons?: Buttons,
+): string {
+  return `${branch.name} ${wordsOf(branch, list, lang, buttons)}`;
 }
 
 function ownActions(branch: Branch, list: readonly Branch[]) {
@@ -126,16 +166,22 @@ function isSame(one: UserAction, other: UserAction | undefined): boolean {
 }
 
 /** What a deed was, behind "Undo:" and "Redo:". */
-export function deedWords(deed: Deed, list: readonly Branch[], lang: Lang): string {
+export function deedWords(
+  deed: Deed,
+  list: readonly Branch[],
+  lang: Lang,
+  buttons?: Buttons,
+): string {
   const words = texts[lang];
   switch (deed.kind) {
     case 'act':
-      return tellActions(
+      return tellDone(
         deed.actions.map(({ action }) => action),
         lang,
+        buttons,
       );
     case 'drop':
-      return words.dropped(titleOf(deed.branch, list, lang));
+      return words.dropped(titleOf(deed.branch, list, lang, buttons));
     case 'rename':
       return words.renamed(deed.name, deed.label);
   }

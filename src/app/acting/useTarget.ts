@@ -3,6 +3,7 @@ import type { MemberView } from '../../components/etcd/types';
 import { offersOf } from '../../components/list';
 import type { Entity, Offer, Tool } from '../../components/verb';
 import { leaderOf, memberOf, membersOf, sceneOf } from '../../store/selectors';
+import { stagedPanels } from '../../store/shownPanels';
 import type { State } from '../../store/store';
 import { useOrreryState } from '../../ui/orrery';
 
@@ -24,8 +25,15 @@ export function useTarget(): {
   // The first of those that are one thing stands for it.
   const all = sceneOf(objects).entities.filter(({ id }) => things.delete(thingOf(id)));
   const wanted = thingOf(selected);
-  const target = all.find(({ id }) => thingOf(id) === wanted) ?? all.find(isWanted) ?? member;
+  const scheduler = useIsAtBoard() ? all.find(({ kind }) => kind === 'scheduler') : undefined;
+  const target =
+    all.find(({ id }) => thingOf(id) === wanted) ?? scheduler ?? all.find(isWanted) ?? member;
   return { target, tools: target === null ? [] : toolsFor(offers, target.id), all };
+}
+
+/** The scheduler's board is what one looks at. */
+export function useIsAtBoard(): boolean {
+  return useOrreryState((state) => stagedPanels(state)[0]?.name === 'scheduler');
 }
 
 /** What can be done to an entity now. */

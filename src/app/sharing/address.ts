@@ -298,6 +298,7 @@ export async function linkOf(state: State): Promise<Link> {
       ...(place.panels !== undefined || shownPanels(state) !== scenario.panels
         ? { panels: writePanels(shownPanels(state)) }
         : {}),
+      ...(view.tab !== '' && { tab: view.tab }),
       ...(focus !== null && { focus }),
       ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
       ...(view.free && { free: true as const }),
@@ -349,6 +350,7 @@ export function momentName(state: State): string | null {
       view.lang,
       view.theme,
       view.free,
+      view.tab,
     ],
     [branches.current, grown, beside?.name, marks.bookmarks, shownPanels(state)],
   ]);

@@ -147,7 +147,12 @@ async function stage(
     place: isLesson
       ? { page: 'lesson', route, explicit, step: (view.step ?? 1) - 1, notice }
       : { page: 'stage', route, explicit, ...(panels.length > 0 && { panels }), notice },
-    view: { ...asked(view), rate: view.rate ?? scenario.rate, free: view.free ?? false },
+    view: {
+      ...asked(view),
+      rate: view.rate ?? scenario.rate,
+      free: view.free ?? false,
+      tab: view.tab ?? '',
+    },
     opening: {
       input: {
         scenario,
@@ -205,11 +210,14 @@ function looksCloser({
   actions,
   free,
   panels,
+  tab,
   branch,
   beside,
   bookmarks,
 }: LinkView): boolean {
-  return [t, k, actions, free, panels, branch, beside, bookmarks].some((one) => one !== undefined);
+  return [t, k, actions, free, panels, tab, branch, beside, bookmarks].some(
+    (one) => one !== undefined,
+  );
 }
 
 function asked({ lang, theme }: LinkView): Partial<View> {

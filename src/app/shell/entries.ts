@@ -1,6 +1,7 @@
 import { findable } from '../../components/list';
 import type { Panel } from '../../components/panel';
 import { PANELS, type PanelName } from '../../components/panels';
+import { extending, STRATEGIES } from '../../components/scheduler/schedulerConfig';
 import { RATES } from '../../player/pace';
 import type { Bilingual } from '../../scenario/types';
 import { obstacleToActing } from '../../store/acting';
@@ -28,7 +29,10 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
   const { place, run, instant } = state;
   const current = place.page === 'stage' && place.route.kind === 'scenario' ? place.route.id : null;
   const scenarios = scenarioEntries(catalogue, current);
-  const tools = place.page === 'pending' ? [] : [pendingEntry];
+  const tools = [
+    ...(place.page === 'pending' ? [] : [pendingEntry]),
+    ...boardEntries(state, catalogue),
+  ];
   if (place.page !== 'stage' || run === null)
     return [
       ...scenarios,
@@ -59,6 +63,52 @@ const pendingEntry: Entry = {
     'FailedScheduling Unschedulable Insufficient cpu memory nodes are available dump explain 덤프 펜딩 대기',
   run: ({ follow }) => follow(PENDING.link),
 };
+
+/** Tabs of the scheduler's board, each with a moment of a lesson at which it has something to show. */
+const BOARD_TABS = [
+  {
+    tab: 'matrix',
+    title: { en: 'Scheduler: what each plugin says', ko: '스케줄러: 플러그인별 판정' },
+    words: `plugins filtering matrix 필터 ${extending('filter').join(' ')}`,
+    lesson: 'feasible',
+    at: '10s',
+  },
+  {
+    tab: 'scoring',
+    title: {
+      en: 'Scheduler: scoring, and a rule of your own',
+      ko: '스케줄러: 점수 설정과 직접 쓰는 규칙',
+    },
+    words: `CEL scores plugins weights strategy profiles 가중치 전략 표현식 스코어링 플러그인 ${[...extending('score'), ...STRATEGIES].join(' ')}`,
+    lesson: 'score',
+    at: '10s',
+  },
+  {
+    tab: 'queue',
+    title: { en: 'Scheduler: the queue', ko: '스케줄러: 큐' },
+    words: `back-off backoffQ activeQ gated 백오프 대기열 ${[...extending('preEnqueue'), ...extending('queueSort')].join(' ')}`,
+    lesson: 'two-of-six',
+    at: '15s',
+  },
+] as const;
+
+/** In the run on the stage if it has a scheduler, else in that lesson's. */
+function boardEntries({ place, run }: State, catalogue: readonly CatalogueEntry[]): Entry[] {
+  const isHere = place.page === 'stage' && run?.input.scenario.cluster.kube != null;
+  return BOARD_TABS.filter(({ lesson }) => isHere || catalogue.some(({ id }) => id === lesson)).map(
+    ({ tab, title, words, lesson, at }) => ({
+      id: `view/board/${tab}`,
+      group: 'view',
+      title,
+      words,
+      run: ({ store, follow }) => {
+        if (!isHere) return follow(`/s/${lesson}?t=${at}&free=1&tab=${tab}`);
+        showPanel(store, 'scheduler', true);
+        changeView(store, { tab });
+      },
+    }),
+  );
+}
 
 /** What is typed out comes first, then what is found. */
 export function matching(entries: readonly Entry[], query: string, state: State): readonly Entry[] {

@@ -8,10 +8,11 @@ import { membersIn, newestStore } from '../etcd/members';
 import { runIndex } from '../noted';
 import { type Case, comparisonOf, floorOf, treeOf } from './nodeViews';
 import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
-import { schedulerNameOf } from './schedulerConfig';
+import { expressionOf, schedulerNameOf, type WrittenProfile } from './schedulerConfig';
 import { type Sheet, sheetOf } from './sheet';
 import { priorityOf } from './sim/nodeCache';
-import { isResponsible, profileFor } from './sim/plugins';
+import { isResponsible, profileFor, profileOf } from './sim/plugins';
+import { fetchCel } from './sim/plugins/expression';
 import { flushedAt } from './sim/schedulingQueue';
 import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
 
@@ -39,7 +40,7 @@ export interface Tried {
   readonly event: number;
   readonly at: Micros;
 }
-export type Lane = 'active' | 'backoff' | 'unschedulable' | 'gated';
+export type Lane = 'inFlight' | 'active' | 'backoff' | 'unschedulable' | 'gated';
 export interface Queue {
   readonly scheduler: string;
   readonly isWorking: boolean;
@@ -58,7 +59,7 @@ export interface Waiting extends Pick<QueuedPod, 'attempts' | 'since'> {
 }
 
 export const CHOICES = 50;
-const IN_A_LANE = 3;
+const IN_A_LANE = 6;
 
 /** `search`: a part of the keys that are offered. */
 export function board(
@@ -167,7 +168,8 @@ function queueOf(state: SchedulerState): Queue {
     scheduler: state.name,
     isWorking: isWorking(state),
     lanes: {
-      active: lane([...phases.keys(), ...inPart('activeQ')], () => null),
+      inFlight: lane([...phases.keys()], () => null),
+      active: lane(inPart('activeQ'), () => null),
       backoff: lane([...inPart('backoffQ'), ...inPart('errorBackoffQ')], (one) => one.backoffEnd),
       unschedulable: lane(
         parked.filter(({ gate }) => gate === null),
@@ -215,6 +217,16 @@ export function sheet(
       was: before?.pod ?? null,
       isTried: ask.event !== undefined,
     }
+  );
+}
+
+/** The same search under a profile that no scheduler has yet. */
+export async function trial(moment: Moment, ask: About & { readonly profile: WrittenProfile }) {
+  const found = onCase(moment, ask, (one) => one);
+  if (found === null) return null;
+  if (expressionOf(ask.profile) !== undefined) await fetchCel();
+  return sheetOf(
+    reviewOf(profileOf(found.scheduler.release, ask.profile), found.pod, found.snapshot),
   );
 }
 

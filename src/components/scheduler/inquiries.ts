@@ -52,6 +52,7 @@ export const answers = {
     },
     schedulingBoard: ofBoard(({ board }) => board),
     schedulingSheet: ofBoard(({ sheet }) => sheet),
+    schedulingTrial: ofBoard(({ trial }) => trial),
     schedulingFloor: ofBoard(({ floor }) => floor),
     schedulingTree: ofBoard(({ tree }) => tree),
     schedulingComparison: ofBoard(({ comparison }) => comparison),

@@ -4,7 +4,7 @@ import type { Pod } from '../../kube/types';
 import { distinctRefusals } from './refusalWords';
 import { reviewOf } from './review';
 import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './schedulerConfig';
-import { longestOf, type Named, ranked, type Shelf, shelve, ZONE } from './sheet';
+import { longestOf, type Named, ranked, type Shelf, sharedBy, shelve, ZONE } from './sheet';
 import type { Spread } from './sim/framework';
 import { labelOf } from './sim/nodeCache';
 import { type Configured, profileFor, profileOf } from './sim/plugins';
@@ -232,6 +232,8 @@ export interface Comparison {
   readonly sides: readonly {
     readonly name: string;
     readonly tied: readonly string[];
+    readonly shared: readonly string[];
+    readonly error: string | undefined;
     readonly best: NodeReview['score'];
   }[];
   readonly rows: Shelf<{
@@ -267,7 +269,13 @@ export function comparisonOf(
     const name = choices.find((one) => one === wanted[i]) ?? otherwise;
     const review = reviewOf(profileOf(scheduler.release, written.get(name)), pod, snapshot);
     const nodes = ranked(review);
-    return { name, tied: review.tied, nodes, byName: new Map(nodes.map((one) => [one.name, one])) };
+    return {
+      name,
+      tied: review.tied,
+      error: review.error,
+      nodes,
+      byName: new Map(nodes.map((one) => [one.name, one])),
+    };
   });
   // Both winners are in view, however many nodes there are.
   const order = [...sides.flatMap(({ nodes }) => nodes.slice(0, 1)), ...(sides[0]?.nodes ?? [])];
@@ -283,7 +291,13 @@ export function comparisonOf(
   }));
   return {
     choices,
-    sides: sides.map(({ name, tied, nodes }) => ({ name, tied, best: nodes[0]?.score ?? null })),
+    sides: sides.map(({ name, tied, error, nodes }) => ({
+      name,
+      tied,
+      error,
+      shared: sharedBy(nodes),
+      best: nodes[0]?.score ?? null,
+    })),
     rows: shelve(rows),
     longest: longestOf(rows),
   };

@@ -12,6 +12,8 @@ export interface Sheet extends Omit<Review, 'nodes' | 'wording'> {
   readonly asked: number;
   /** Of those that were asked. */
   readonly feasible: number;
+  /** As `sharedBy` has them. */
+  readonly shared: readonly string[];
   readonly hasZones: boolean;
   /** Characters of the longest name. */
   readonly longest: number;
@@ -58,6 +60,7 @@ export function sheetOf({ nodes, ...review }: Review, before: Review | null = nu
     order: Uint32Array.from(nodes, ({ name }) => places.get(name) ?? 0),
     asked: count(({ wasAsked }) => wasAsked),
     feasible: count(({ wasAsked, refusals }) => wasAsked && refusals.length === 0),
+    shared: sharedBy(nodes),
     hasZones: rows.some(({ zone }) => zone !== ''),
     longest: longestOf(rows),
     changes: before && {
@@ -66,6 +69,16 @@ export function sheetOf({ nodes, ...review }: Review, before: Review | null = nu
       turned: count(({ turned }) => turned.length > 0),
     },
   };
+}
+
+/** Score plugins that give every node the same, and so decide nothing. None, if nothing would be left to draw. */
+export function sharedBy(nodes: readonly NodeReview[]): readonly string[] {
+  const scores = nodes.flatMap(({ score }) => score ?? []);
+  const all = scores[0]?.plugins ?? [];
+  const same = all.filter(({ score }, i) =>
+    scores.every(({ plugins }) => plugins[i]?.score === score),
+  );
+  return same.length === all.length ? [] : same.map(({ plugin }) => plugin);
 }
 
 export function longestOf(nodes: readonly { readonly name: string }[]): number {

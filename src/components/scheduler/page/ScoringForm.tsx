@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useId, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
 import { obstacleToActing } from '../../../store/acting';
 import { later } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
@@ -9,6 +9,7 @@ import {
   STRATEGIES,
   schedulerNameOf,
   strategyOf,
+  tuned,
   type WrittenProfile,
 } from '../schedulerConfig';
 import type { Mistake } from '../sim/cel';
@@ -28,8 +29,15 @@ export const EXAMPLES = {
   fullest: 'min(100, 100 * node.requested.cpu / max(1, node.allocatable.cpu))',
 };
 
+interface FormProps {
+  readonly target: string;
+  readonly profile: WrittenProfile;
+  /** Draws what would come of the profile as it is typed; null = it has a mistake. */
+  readonly preview?: (draft: WrittenProfile | null) => ReactNode;
+}
+
 /** How a profile scores, and the verb `reconfigure` with what one has changed of that. */
-export function ScoringForm({ target, profile }: { target: string; profile: WrittenProfile }) {
+export function ScoringForm({ target, profile, preview }: FormProps) {
   const words = scoringTexts[useOrreryState(({ view }) => view.lang)];
   const obstacle = useOrreryState(obstacleToActing);
   const { session } = useOrrery();
@@ -54,6 +62,10 @@ export function ScoringForm({ target, profile }: { target: string; profile: Writ
     ...(expression !== written && { expression: expression || '0' }),
   };
 
+  const isSound =
+    verdict === 'sound' &&
+    weighed.every(([, weight]) => Number.isInteger(weight) && weight >= 1 && weight <= HEAVIEST);
+
   function onSubmit(event: FormEvent): void {
     event.preventDefault();
     void session.act([
@@ -62,43 +74,46 @@ export function ScoringForm({ target, profile }: { target: string; profile: Writ
   }
 
   return (
-    <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
-      <ExpressionField source={expression} verdict={verdict} onChange={setExpression} />
-      {[...weights].map(([name, weight]) => (
-        <label key={name}>
-          <span lang="en">{name}</span>×
-          <input
-            type="number"
-            className="mono"
-            required
-            min={1}
-            max={HEAVIEST}
-            value={typed[name] ?? weight}
-            onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
-          />
+    <>
+      <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
+        <ExpressionField source={expression} verdict={verdict} onChange={setExpression} />
+        {[...weights].map(([name, weight]) => (
+          <label key={name}>
+            <span lang="en">{name}</span>×
+            <input
+              type="number"
+              className="mono"
+              required
+              min={1}
+              max={HEAVIEST}
+              value={typed[name] ?? weight}
+              onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
+            />
+          </label>
+        ))}
+        <label>
+          <span>{words.strategy}</span>
+          {/* It has no other options. */}
+          <select
+            value={strategy}
+            onChange={(event) => setStrategy(event.target.value as typeof type)}
+          >
+            {STRATEGIES.filter((one) => one !== 'RequestedToCapacityRatio' || shape).map((one) => (
+              <option key={one}>{one}</option>
+            ))}
+          </select>
         </label>
-      ))}
-      <label>
-        <span>{words.strategy}</span>
-        {/* It has no other options. */}
-        <select
-          value={strategy}
-          onChange={(event) => setStrategy(event.target.value as typeof type)}
+        <button
+          type="submit"
+          className="btn"
+          disabled={obstacle !== 'none' || verdict !== 'sound' || Object.keys(changes).length === 0}
         >
-          {STRATEGIES.filter((one) => one !== 'RequestedToCapacityRatio' || shape).map((one) => (
-            <option key={one}>{one}</option>
-          ))}
-        </select>
-      </label>
-      <button
-        type="submit"
-        className="btn"
-        disabled={obstacle !== 'none' || verdict !== 'sound' || Object.keys(changes).length === 0}
-      >
-        {words.restart}
-      </button>
-      <p className="look">{obstacle === 'none' ? words.effect : words.over}</p>
-    </form>
+          {words.restart}
+        </button>
+        <p className="look">{obstacle === 'none' ? words.effect : words.over}</p>
+      </form>
+      {preview?.(isSound ? tuned(profile, changes) : null)}
+    </>
   );
 }
 

@@ -4,7 +4,7 @@ import { keyOf } from '../../../../kube/api';
 import type { Pod } from '../../../../kube/types';
 import type { Queries, QueryName } from '../../../../player/types';
 import { nameOfSelection } from '../../../../store/selection';
-import { select } from '../../../../store/store';
+import { changeView, select } from '../../../../store/store';
 import type { Lang } from '../../../../store/view';
 import { useBranch, useIsStill, useLatest } from '../../../../ui/asking';
 import { printTime } from '../../../../ui/narration';
@@ -13,7 +13,9 @@ import { onResize } from '../../../../ui/pageLayout';
 import type { PanelProps, Side } from '../../../panel';
 import type { Board, Tried } from '../../board';
 import { sayRefusal } from '../../refusalWords';
+import { schedulerNameOf, type WrittenProfile } from '../../schedulerConfig';
 import { wordingOf } from '../../sheet';
+import { ScoringForm } from '../ScoringForm';
 import { boardTexts, podName } from './boardTexts';
 import { Demands } from './Demands';
 import { FailedMessage, useLink } from './FailedMessage';
@@ -25,7 +27,8 @@ import { Topology } from './Topology';
 
 /** The scheduler's board: one pod, what each node is to it, and who else waits. Only this file knows the run. */
 
-const TABS = ['matrix', 'packing', 'topology', 'profiles'] as const;
+const TABS = ['matrix', 'scoring', 'queue', 'packing', 'topology', 'profiles'] as const;
+type Tab = (typeof TABS)[number];
 /** Milliseconds between two questions while the run plays. */
 const PLAYING = 250;
 /** How finely countdowns hear of the clock, in microseconds. */
@@ -33,13 +36,19 @@ const TICK = 100_000;
 /** From this width on the queue stands beside the rest. */
 const WIDE = 940;
 
-export default function BoardPanel({ instant, size, variant, side }: PanelProps) {
+export default function BoardPanel({ instant, size, variant, side, isHalf }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const words = boardTexts[lang];
   const [wanted, choose] = useChosenPod();
   const [search, setSearch] = useState('');
   const board = useAsked('schedulingBoard', { pod: wanted, search }, side);
-  const isWide = size.width >= WIDE * (variant === 'projector' ? 1.5 : 1);
+  const front = useOrreryState(({ view }) => TABS.find((one) => one === view.tab) ?? 'matrix');
+  // Only the branch on the stage can be changed.
+  const tab = front === 'scoring' && side === 'other' ? 'matrix' : front;
+  const isWide =
+    tab !== 'queue' &&
+    tab !== 'scoring' &&
+    size.width >= WIDE * (variant === 'projector' ? 1.5 : 1);
   return (
     <section
       className="board"
@@ -47,20 +56,34 @@ export default function BoardPanel({ instant, size, variant, side }: PanelProps)
       data-wide={isWide}
       data-busy={board === undefined}
     >
-      {board?.pod === null && <p className="board-empty">{words.noPods}</p>}
+      {board?.pod === null && (
+        <div className="board-main">
+          <div className="board-head">
+            <Tabs tab={tab} isHalf={isHalf} lang={lang} />
+          </div>
+          {tab === 'scoring' ? (
+            <ScoringTab pod="" name={schedulerNameOf({})} side={side} lang={lang} />
+          ) : (
+            tab !== 'queue' && <p className="board-empty">{words.noPods}</p>
+          )}
+        </div>
+      )}
       {board?.pod && (
         <PodBoard
           board={board}
           pod={board.pod}
+          tab={tab}
+          isHalf={isHalf}
           side={side}
           lang={lang}
           onChoose={choose}
           onSearch={setSearch}
         />
       )}
-      {board && (
+      {board && (isWide || tab === 'queue') && (
         <QueueStrip
           board={board}
+          most={isWide ? 3 : undefined}
           now={Math.ceil(instant.at / TICK) * TICK}
           lang={lang}
           onChoose={choose}
@@ -112,6 +135,9 @@ function useAsked<Q extends QueryName>(
 interface PodBoardProps {
   readonly board: Board;
   readonly pod: Pod;
+  readonly tab: Tab;
+  /** Beside another branch. */
+  readonly isHalf: boolean;
   readonly side: Side;
   readonly lang: Lang;
   readonly onChoose: (key: string) => void;
@@ -119,17 +145,16 @@ interface PodBoardProps {
 }
 
 const PodBoard = memo(function PodBoard(props: PodBoardProps) {
-  const { board, pod, side, lang, onChoose } = props;
+  const { board, pod, tab, isHalf, side, lang, onChoose } = props;
   const { session } = useOrrery();
   const other = useOtherBranch(side);
   const words = boardTexts[lang];
-  const [tab, setTab] = useState<(typeof TABS)[number]>('matrix');
   // Unless an earlier attempt is looked at, the board goes on to each new one.
   const [earlier, setEarlier] = useState<number>();
   const { attempts } = board;
   const found = attempts.findIndex(({ event }) => event === earlier);
   const index = found < 0 ? attempts.length - 1 : found;
-  const tried = tab === 'matrix' || tab === 'profiles' ? attempts[index] : undefined;
+  const tried = ['matrix', 'scoring', 'profiles'].includes(tab) ? attempts[index] : undefined;
   const asked = { pod: keyOf(pod), side, lang };
 
   async function goTo({ event }: Tried): Promise<void> {
@@ -155,25 +180,19 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
     <div className="board-main">
       <div className="board-head">
         <Chooser {...props} />
-        {tried === undefined ? (
-          <span className="look">{words.asItIsNow}</span>
-        ) : (
-          <span className="board-attempts">
-            {attempts.length > 1 && stepper(index - 1, words.earlier, '‹')}
-            {words.attempt(index + 1, attempts.length)}
-            {attempts.length > 1 && stepper(index + 1, words.later, '›')}
-            <button type="button" className="link" onClick={() => void goTo(tried)}>
-              {words.goTo(printTime(tried.at))}
-            </button>
-          </span>
-        )}
-        <span className="board-tabs">
-          {TABS.map((one) => (
-            <button key={one} type="button" aria-pressed={one === tab} onClick={() => setTab(one)}>
-              {words.tabs[one]}
-            </button>
-          ))}
-        </span>
+        {tried === undefined
+          ? !isHalf && tab !== 'queue' && <span className="look">{words.asItIsNow}</span>
+          : (!isHalf || attempts.length > 1) && (
+              <span className="board-attempts">
+                {attempts.length > 1 && stepper(index - 1, words.earlier, '‹')}
+                {words.attempt(index + 1, attempts.length)}
+                {attempts.length > 1 && stepper(index + 1, words.later, '›')}
+                <button type="button" className="link" onClick={() => void goTo(tried)}>
+                  {words.goTo(printTime(tried.at))}
+                </button>
+              </span>
+            )}
+        <Tabs tab={tab} isHalf={isHalf} lang={lang} />
       </div>
       {!board.hasScheduler && !pod.spec.nodeName && (
         <p className="board-note">{words.ofNobody(pod.spec.schedulerName ?? '')}</p>
@@ -189,12 +208,47 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
         </p>
       )}
       {tab === 'matrix' && (
-        <MatrixTab {...asked} event={tried?.event} before={attempts[index - 1]?.event} />
+        <MatrixTab
+          {...asked}
+          isBrief={isHalf}
+          event={tried?.event}
+          before={attempts[index - 1]?.event}
+        />
+      )}
+      {tab === 'scoring' && (
+        <ScoringTab {...asked} event={tried?.event} name={schedulerNameOf(pod.spec)} />
       )}
       {tab === 'packing' && <PackingTab {...asked} onChoose={onChoose} />}
       {tab === 'topology' && <TopologyTab {...asked} />}
       {tab === 'profiles' && <ProfilesTab {...asked} event={tried?.event} />}
     </div>
+  );
+});
+
+const Tabs = memo(function Tabs({
+  tab,
+  isHalf,
+  lang,
+}: Pick<PodBoardProps, 'tab' | 'isHalf' | 'lang'>) {
+  const { store } = useOrrery();
+  const words = boardTexts[lang];
+  const show = (one: string) => changeView(store, { tab: one === TABS[0] ? '' : one });
+  return isHalf ? (
+    <select aria-label={words.view} value={tab} onChange={({ target }) => show(target.value)}>
+      {TABS.map((one) => (
+        <option key={one} value={one}>
+          {words.tabs[one]}
+        </option>
+      ))}
+    </select>
+  ) : (
+    <span className="board-tabs">
+      {TABS.map((one) => (
+        <button key={one} type="button" aria-pressed={one === tab} onClick={() => show(one)}>
+          {words.tabs[one]}
+        </button>
+      ))}
+    </span>
   );
 });
 
@@ -258,7 +312,14 @@ function useRoom(around: number): number {
   return useSyncExternalStore(onResize, () => Math.max(260, window.innerHeight - 290 - around));
 }
 
-const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: TabProps) {
+const MatrixTab = memo(function MatrixTab({
+  pod,
+  event,
+  before,
+  side,
+  lang,
+  isBrief,
+}: TabProps & { readonly isBrief: boolean }) {
   const words = boardTexts[lang];
   const height = useRoom(290);
   const sheet = useAsked('schedulingSheet', { pod, event, before }, side, event !== undefined);
@@ -275,7 +336,7 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
   const { preemption, changes, gate, isTried, order } = sheet;
   return (
     <>
-      <Demands pod={sheet.pod} was={sheet.was} lang={lang} onOutline={outline} />
+      {!isBrief && <Demands pod={sheet.pod} was={sheet.was} lang={lang} onOutline={outline} />}
       {!isTried && (
         <p className="board-note">
           {gate !== null && <b>{sayRefusal(gate, lang)}. </b>}
@@ -290,9 +351,11 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
         {wording.length === 0 &&
           sheet.asked < order.length &&
           words.unasked(order.length - sheet.asked)}{' '}
+        {sheet.tied.length > 1 && words.chance(sheet.tied.length)}{' '}
         {changes !== null && words.since(changes)}
       </p>
       {wording.length > 0 && <FailedMessage wording={wording} link={link} />}
+      <ScoringError error={sheet.error} />
       {preemption !== null && (
         <p className="board-note" data-victims>
           {words.preempts(preemption.node, sheet.pod.spec.priority ?? 0)}{' '}
@@ -310,12 +373,73 @@ const MatrixTab = memo(function MatrixTab({ pod, event, before, side, lang }: Ta
           lang={lang}
           height={height}
           outlined={outlined}
+          isBrief={isBrief}
           onNode={onNode}
         />
       )}
     </>
   );
 });
+
+function ScoringError({ error }: { readonly error: string | undefined }) {
+  return (
+    error && (
+      <p className="board-outcome" lang="en">
+        <b className="board-failed">SchedulerError</b> <span className="mono">{error}</span>
+      </p>
+    )
+  );
+}
+
+/** The profile of that `name`, else the first that there is, and what a change would make of the pod's search. */
+function ScoringTab({ name, ...asked }: TabProps & { readonly name: string }) {
+  // As text: a scheduler's view is another one in every frame.
+  const found = useOrreryState(({ instant }) => {
+    const all = [...instant.objects.values()]
+      .filter((one) => one.kind === 'scheduler')
+      .sort((a, b) => Number(b.isLeading) - Number(a.isLeading))
+      .flatMap((one) =>
+        one.configuration.profiles.map((profile) => ({ target: one.name, profile })),
+      );
+    return JSON.stringify(
+      all.find(({ profile }) => schedulerNameOf(profile) === name) ?? all[0] ?? null,
+    );
+  });
+  const form: { target: string; profile: WrittenProfile } | null = JSON.parse(found);
+  return (
+    form && (
+      <div className="board-scoring">
+        <ScoringForm
+          key={found}
+          {...form}
+          preview={(draft) => draft && <Trial {...asked} profile={draft} />}
+        />
+      </div>
+    )
+  );
+}
+
+function Trial({
+  pod,
+  event,
+  profile,
+  side,
+  lang,
+}: TabProps & { readonly profile: WrittenProfile }) {
+  const words = boardTexts[lang];
+  const sheet = useAsked('schedulingTrial', { pod, event, profile }, side, event !== undefined);
+  const link = useLink(useMemo(() => wordingOf(sheet?.wording ?? []), [sheet]));
+  if (!sheet?.order.length) return <Nothing answer={sheet} lang={lang} />;
+  return (
+    <div className="board-trial">
+      <p className="board-outcome" role="status">
+        <b>{words.trial(words.takes(sheet.tied))}</b>
+      </p>
+      <ScoringError error={sheet.error} />
+      <Matrix review={sheet} link={link} lang={lang} isBrief />
+    </div>
+  );
+}
 
 const PackingTab = memo(function PackingTab({
   pod,

@@ -10,10 +10,11 @@ import {
   type Verdict,
   verdictOf,
 } from '../../sheet';
-import type { NodeScore, Review } from '../../types';
+import type { Review } from '../../types';
 import { counts, type Link, letterOf } from './FailedMessage';
 import { matrixTexts } from './matrixTexts';
 import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';
+import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
 
 interface MatrixProps {
   readonly review: Review | Sheet;
@@ -24,6 +25,8 @@ interface MatrixProps {
   readonly height?: number;
   /** A plugin whose column and whose part of the scores are outlined. */
   readonly outlined?: string;
+  /** Without the filters' columns: each node has its points, or its reason. */
+  readonly isBrief?: boolean;
   /** A node's name was pressed. */
   readonly onNode?: (name: string) => void;
 }
@@ -37,6 +40,7 @@ export const Matrix = memo(function Matrix({
   lang,
   height = 420,
   outlined = '',
+  isBrief = false,
   onNode,
 }: MatrixProps) {
   const words = matrixTexts[lang];
@@ -57,8 +61,10 @@ export const Matrix = memo(function Matrix({
   const rowAt = (row: number) => itemAt(sheet.rows, places[row] ?? -1);
   const filters = sheet.filters
     .map((filter, at) => ({ ...filter, at }))
-    .filter(({ isSkipped }) => hasSkipped || !isSkipped);
+    .filter(({ isSkipped }) => !isBrief && (hasSkipped || !isSkipped));
   const best = itemAt(sheet.rows, 0)?.score ?? null;
+  const { shared } = sheet;
+  const forAll = sayShared(best, shared, lang);
   const active = link.picked === '' ? -1 : places.indexOf(namesOf(sheet).indexOf(link.picked));
   const column = Math.min(wanted, filters.length + 1);
   const why = useInView(active < 0 ? '' : `${link.picked} ${column}`);
@@ -90,7 +96,8 @@ export const Matrix = memo(function Matrix({
       ) : (
         <ScoreBar
           score={row.score}
-          best={best?.total ?? 0}
+          shared={shared}
+          best={decidingOf(best, shared)}
           outlined={outlined}
           tie={isTied(sheet, row) ? words.tie : ''}
         />
@@ -122,7 +129,17 @@ export const Matrix = memo(function Matrix({
       'data-outlined': plugin === outlined || undefined,
       children: <span lang="en">{plugin}</span>,
     })),
-    { className: 'ng-result', children: best === null ? words.reason : words.scores },
+    {
+      className: 'ng-result',
+      children:
+        best === null ? (
+          words.reason
+        ) : (
+          <>
+            {words.scores} {forAll && <span className="ng-shared">{forAll}</span>}
+          </>
+        ),
+    },
   ];
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const picked = rowAt(active);
@@ -133,12 +150,12 @@ export const Matrix = memo(function Matrix({
       {ruler}
       <NodeGrid
         label={words.caption(sheet.pod.metadata.name)}
-        className="ng-matrix"
+        className={isBrief ? 'ng-brief' : 'ng-matrix'}
         head={head}
         columns={`${letters * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
         count={places.length}
         lineAt={lineAt}
-        pitch={isNarrow ? 4 * em : pitch}
+        pitch={isNarrow && !isBrief ? 4 * em : pitch}
         height={height}
         cursor={active < 0 ? null : { row: active, column }}
         onCursor={(cursor) => {
@@ -155,14 +172,21 @@ export const Matrix = memo(function Matrix({
             : places.findIndex((i) => counts(link.lit, namesOf(sheet)[i] ?? ''))
         }
       />
+      {best !== null && (
+        <ScoreLegend
+          plugins={best.plugins.filter(({ plugin }) => !shared.includes(plugin))}
+          forAll={isNarrow && !isBrief ? forAll : ''}
+        />
+      )}
       <div className="ng-legend">
-        {VERDICTS.filter(isOfUse).map((verdict) => (
-          <span key={verdict}>
-            <i className="ng-verdict" data-verdict={verdict} />
-            {words.verdict[verdict]}
-          </span>
-        ))}
-        {(sheet.changes?.turned ?? 0) > 0 && (
+        {!isBrief &&
+          VERDICTS.filter(isOfUse).map((verdict) => (
+            <span key={verdict}>
+              <i className="ng-verdict" data-verdict={verdict} />
+              {words.verdict[verdict]}
+            </span>
+          ))}
+        {!isBrief && (sheet.changes?.turned ?? 0) > 0 && (
           <span>
             <i className="ng-verdict" data-turned />
             {words.turned}
@@ -177,7 +201,6 @@ export const Matrix = memo(function Matrix({
           {isRanked ? words.inOrder : words.bestFirst}
         </button>
       </div>
-      {best !== null && <ScoreLegend plugins={best.plugins} />}
       <div ref={why} className="ng-why" aria-live="polite">
         {picked === undefined ? (
           <p className="look">{words.hint}</p>
@@ -203,7 +226,7 @@ function isTied({ tied }: Sheet, { name }: Row): boolean {
 function Outcome({ sheet, row, lang }: RowProps) {
   const words = matrixTexts[lang];
   const refusal = sheet.refused ?? row.refusals[0];
-  const otherwise = row.wasAsked ? words.onlyOne : words.wouldFit;
+  const otherwise = row.wasAsked ? words[sheet.error ? 'unscored' : 'onlyOne'] : words.wouldFit;
   return (
     <>
       {row.countedBy.map((i) => (
@@ -242,7 +265,7 @@ function Why({ sheet, row, at, lang }: RowProps & { readonly at: number | null }
       <p>
         <b>{row.name}:</b> {sentences.join(' ')}
       </p>
-      {row.score !== null && <ScoreTable score={row.score} lang={lang} />}
+      {row.score !== null && <ScoreTable score={row.score} shared={sheet.shared} lang={lang} />}
     </>
   );
 }
@@ -287,101 +310,4 @@ function whyUnasked(
   if (asked === 1 && node !== '' && node === pod.status?.nominatedNodeName)
     return words.wentToNominated;
   return narrowedBy.length > 0 ? words.narrowed(narrowedBy.join(', ')) : words.enough(feasible);
-}
-
-/** Several default plugins begin alike; any other goes by its first two letters. */
-const INITIALS: Readonly<Record<string, string>> = {
-  TaintToleration: 'T',
-  NodeAffinity: 'A',
-  NodeResourcesFit: 'F',
-  VolumeBinding: 'V',
-  PodTopologySpread: 'S',
-  InterPodAffinity: 'P',
-  NodeResourcesBalancedAllocation: 'B',
-  ImageLocality: 'I',
-};
-const initialOf = (plugin: string) => INITIALS[plugin] ?? plugin.slice(0, 2);
-
-interface ScoreBarProps {
-  readonly score: NodeScore;
-  /** The total that fills the width. */
-  readonly best: number;
-  readonly outlined?: string;
-  /** The word for a tie, where it is one. */
-  readonly tie: string;
-}
-
-export function ScoreBar({ score: { plugins, total }, best, outlined, tie }: ScoreBarProps) {
-  return (
-    <>
-      <span className="ng-bar" aria-hidden="true">
-        {plugins
-          .filter(({ score, weight }) => score * weight > 0)
-          .map(({ plugin, raw, score, weight }) => (
-            <span
-              key={plugin}
-              data-outlined={plugin === outlined || undefined}
-              style={{ width: `${(100 * score * weight) / best}%` }}
-              title={`${plugin}: ${raw} → ${score} × ${weight} = ${score * weight}`}
-            >
-              {`${initialOf(plugin)} ${score * weight}`}
-            </span>
-          ))}
-      </span>
-      <span className="ng-total">
-        <small>{tie}</small> {total}
-      </span>
-    </>
-  );
-}
-
-export function ScoreLegend({ plugins }: Pick<NodeScore, 'plugins'>) {
-  const names = new Map(plugins.map(({ plugin, weight }) => [`${plugin} ×${weight}`, plugin]));
-  return (
-    <div className="ng-legend" lang="en">
-      {[...names].map(([name, plugin]) => (
-        <span key={name}>
-          <b>{initialOf(plugin)}</b> {name}
-        </span>
-      ))}
-    </div>
-  );
-}
-
-export function ScoreTable({ score, lang }: { readonly score: NodeScore; readonly lang: Lang }) {
-  const { steps, total } = matrixTexts[lang];
-  return (
-    <table className="ng-scores">
-      <thead>
-        <tr>
-          {steps.map((step) => (
-            <th key={step} scope="col">
-              {step}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {score.plugins.map(({ plugin, raw, score: normalized, weight }) => (
-          <tr key={plugin}>
-            <th scope="row" lang="en">
-              {plugin}
-            </th>
-            <td>{raw}</td>
-            <td>→ {normalized}</td>
-            <td>× {weight}</td>
-            <td>{normalized * weight}</td>
-          </tr>
-        ))}
-      </tbody>
-      <tfoot>
-        <tr>
-          <th scope="row" colSpan={4}>
-            {total}
-          </th>
-          <td>{score.total}</td>
-        </tr>
-      </tfoot>
-    </table>
-  );
 }

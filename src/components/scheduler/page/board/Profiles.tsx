@@ -5,9 +5,9 @@ import { sayRefusal } from '../../refusalWords';
 import { itemAt } from '../../sheet';
 import type { NodeReview } from '../../types';
 import { boardTexts } from './boardTexts';
-import { ScoreBar, ScoreLegend, ScoreTable } from './Matrix';
 import { matrixTexts } from './matrixTexts';
 import { type Cell, type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
+import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
 
 interface ProfilesProps {
   readonly comparison: Comparison;
@@ -27,10 +27,17 @@ export const Profiles = memo(function Profiles({
   const words = { ...matrixTexts[lang], ...boardTexts[lang] };
   const { ruler, pitch, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);
-  const best = Math.max(...sides.map((side) => side.best?.total ?? 0));
+  const best = Math.max(...sides.map((side) => decidingOf(side.best, side.shared)));
   const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, longest)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
-  const unscored = ({ refusals: [first], wasAsked }: Pick<NodeReview, 'refusals' | 'wasAsked'>) =>
-    first ? sayRefusal(first, lang) : wasAsked ? words.onlyOne : words.wouldFit;
+  const unscored = (
+    { refusals: [first], wasAsked }: Pick<NodeReview, 'refusals' | 'wasAsked'>,
+    side: number,
+  ) =>
+    first
+      ? sayRefusal(first, lang)
+      : wasAsked
+        ? (sides[side]?.error ?? words.onlyOne)
+        : words.wouldFit;
 
   function lineAt(index: number): Line {
     const { name = '', sides: said = [] } = itemAt(rows, index) ?? {};
@@ -42,10 +49,11 @@ export const Profiles = memo(function Profiles({
         'data-chosen': isBest,
         children:
           one.score === null ? (
-            <span className="ng-said">{unscored(one)}</span>
+            <span className="ng-said">{unscored(one, i)}</span>
           ) : (
             <ScoreBar
               score={one.score}
+              shared={sides[i]?.shared ?? []}
               best={best}
               tie={isBest && tied.length > 1 ? words.tie : ''}
             />
@@ -83,9 +91,13 @@ export const Profiles = memo(function Profiles({
         className="board-both"
         head={[
           { className: 'ng-name', children: words.node },
-          ...sides.map(({ tied }) => ({
+          ...sides.map((side) => ({
             className: 'ng-result',
-            children: <b className="ng-said">{words.takes(tied)}</b>,
+            children: (
+              <b className="ng-said">
+                {words.takes(side.tied)} <small>{sayShared(side.best, side.shared, lang)}</small>
+              </b>
+            ),
           })),
         ]}
         columns={columns}
@@ -96,7 +108,11 @@ export const Profiles = memo(function Profiles({
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}
       />
-      <ScoreLegend plugins={sides.flatMap((side) => side.best?.plugins ?? [])} />
+      <ScoreLegend
+        plugins={sides.flatMap(
+          (side) => side.best?.plugins.filter(({ plugin }) => !side.shared.includes(plugin)) ?? [],
+        )}
+      />
       <div ref={why} className="ng-why board-tables" aria-live="polite">
         {picked === undefined && <p className="look">{words.hint}</p>}
         {[...(picked?.sides ?? []).entries()].map(([i, one]) => (
@@ -105,9 +121,9 @@ export const Profiles = memo(function Profiles({
               {picked?.name}: {sides[i]?.name}
             </b>
             {one.score === null ? (
-              <p>{unscored(one)}</p>
+              <p>{unscored(one, i)}</p>
             ) : (
-              <ScoreTable score={one.score} lang={lang} />
+              <ScoreTable shared={sides[i]?.shared ?? []} score={one.score} lang={lang} />
             )}
           </div>
         ))}

@@ -5,28 +5,37 @@ import type { Board, Lane, Some, Waiting } from '../../board';
 import { sayRefusal } from '../../refusalWords';
 import { boardTexts, podName } from './boardTexts';
 
-const LANES = ['active', 'backoff', 'unschedulable', 'gated'] as const;
+const LANES = ['inFlight', 'active', 'backoff', 'unschedulable', 'gated'] as const;
 
 interface QueueProps {
   readonly board: Board;
   /** Virtual microseconds. */
   readonly now: number;
+  /** Pods that a lane names; absent = all that the board knows. */
+  readonly most?: number | undefined;
   readonly lang: Lang;
   readonly onChoose: (key: string) => void;
 }
 
 /** Who waits where, for how long still, and for what. */
-export const QueueStrip = memo(function QueueStrip({ board, now, lang, onChoose }: QueueProps) {
+export const QueueStrip = memo(function QueueStrip({
+  board,
+  now,
+  most,
+  lang,
+  onChoose,
+}: QueueProps) {
   const words = boardTexts[lang];
   const shown = board.pod && keyOf(board.pod);
 
   function lane<T extends { readonly key: string }>(
     name: Lane | 'unowned',
-    { first, count }: Some<T>,
+    { first: known, count }: Some<T>,
     say: (one: T, before: T | undefined) => ReactNode,
   ) {
+    const first = known.slice(0, most);
     return (
-      <li key={name} data-queue={name}>
+      <li key={name} data-queue={name} data-empty={count === 0}>
         <b>{words.lanes[name]}</b> {count}
         {first.map((one, i) => (
           <div key={one.key} className="board-waiting">
@@ -48,7 +57,8 @@ export const QueueStrip = memo(function QueueStrip({ board, now, lang, onChoose 
 
   function waits(name: Lane, one: Waiting, before: Waiting | undefined): ReactNode {
     const { until, since, gate } = one;
-    if (name === 'active') return <p>{one.phase || words.priority(one.priority)}</p>;
+    if (name === 'inFlight' || name === 'active')
+      return <p>{one.phase || words.priority(one.priority)}</p>;
     const whole = ((until ?? since) - since) / 1e6;
     const left = Math.max(0, Math.min(whole, ((until ?? now) - now) / 1e6));
     if (name === 'backoff')

@@ -15,7 +15,17 @@ const listed = (...parts: readonly (string | 0)[]) => parts.filter(Boolean).join
 export const boardTexts = {
   en: {
     title: 'Scheduler’s board',
-    tabs: { matrix: 'Matrix', packing: 'Packing', topology: 'Topology', profiles: 'Profiles' },
+    tabs: {
+      matrix: 'Matrix',
+      packing: 'Packing',
+      topology: 'Topology',
+      profiles: 'Profiles',
+      scoring: 'Scoring',
+      queue: 'Queue',
+    },
+    view: 'View',
+    trial: (takes: string) => `With these settings it ${takes}.`,
+    chance: (count: number) => `${count} tie, so chance decides.`,
     pod: 'Pod',
     search: 'Narrow the list',
     more: (count: number) => `${count} more`,
@@ -50,6 +60,7 @@ export const boardTexts = {
     queueOf: (name: string) => `Queue of ${name}`,
     idle: 'It does not run, or does not hold its lease: nobody is tried.',
     lanes: {
+      inFlight: 'in flight',
       active: 'active',
       backoff: 'back-off',
       unschedulable: 'unschedulable',
@@ -110,7 +121,17 @@ export const boardTexts = {
   },
   ko: {
     title: '스케줄러 보드',
-    tabs: { matrix: '판정표', packing: '빈자리', topology: '토폴로지', profiles: '프로파일' },
+    tabs: {
+      matrix: '판정표',
+      packing: '빈자리',
+      topology: '토폴로지',
+      profiles: '프로파일',
+      scoring: '점수 설정',
+      queue: '큐',
+    },
+    view: '보기',
+    trial: (takes: string) => `이 설정이라면 ${takes}.`,
+    chance: (count: number) => `${count}개가 동점이라 무작위로 골라요.`,
     pod: '파드',
     search: '목록 좁히기',
     more: (count: number) => `${count}개 더`,
@@ -144,6 +165,7 @@ export const boardTexts = {
     queueOf: (name: string) => `${name}의 큐`,
     idle: '멈췄거나 리스가 없어서 아무 파드도 시도하지 않아요.',
     lanes: {
+      inFlight: '처리 중',
       active: '활성',
       backoff: '백오프',
       unschedulable: '배치 불가',
