@@ -133,7 +133,8 @@ function formulaOf({ plugin, operands = [] }: PluginScore, lang: Lang): string {
   type Operand = (typeof operands)[number];
   const words = matrixTexts[lang].formula;
   const each = (say: (one: Operand) => unknown, between = ', ') => operands.map(say).join(between);
-  const amount = (v: Operand, of: string) => printAmount(String(v.resource), Number(v[of]));
+  const amount = (v: Operand, of: string) =>
+    v.resource === 'cpu' ? Number(v[of]) / 1000 : printAmount(String(v.resource), Number(v[of]));
   const share = (v: Operand) => `${amount(v, 'requested')}/${amount(v, 'allocatable')}`;
   if (plugin === 'TaintToleration') return words.taints(each((v) => v.taint));
   if (operands.length === 0) return '';
