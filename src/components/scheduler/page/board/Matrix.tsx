@@ -12,7 +12,7 @@ import {
 } from '../../sheet';
 import type { Review } from '../../types';
 import { counts, type Link, letterOf } from './FailedMessage';
-import { matrixTexts } from './matrixTexts';
+import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
 import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';
 import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
 
@@ -94,13 +94,18 @@ export const Matrix = memo(function Matrix({
       row.score === null ? (
         <Outcome sheet={sheet} row={row} lang={lang} />
       ) : (
-        <ScoreBar
-          score={row.score}
-          shared={shared}
-          best={decidingOf(best, shared)}
-          outlined={outlined}
-          tie={isTied(sheet, row) ? words.tie : ''}
-        />
+        <>
+          <ScoreBar
+            score={row.score}
+            shared={shared}
+            best={decidingOf(best, shared)}
+            outlined={outlined}
+            tie={isTied(sheet, row) ? words.tie : ''}
+          />
+          {forAll && !isBrief && (
+            <small className="ng-whole">{`+${row.score.total - decidingOf(row.score, shared)} = ${row.score.total}`}</small>
+          )}
+        </>
       );
     return {
       'data-node': row.name,
@@ -284,7 +289,7 @@ export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
     return `${refusalTexts[lang].short({ resource, ...amounts })}.`;
   });
   const passes = [
-    words.passes[plugin] ?? words.noObjection,
+    PLUGIN_WORDS[plugin]?.passes?.[lang] ?? words.noObjection,
     ...(plugin === 'NodeResourcesFit' ? room : []),
   ];
   const sentences: Readonly<Record<Verdict, readonly string[]>> = {
@@ -293,7 +298,7 @@ export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
     wouldRefuse: [unheard, words.wouldRefuse, against],
     notRun: [unheard, words.wouldPass],
     unasked: [unheard, words.wouldPass],
-    skipped: [words.skipped, words.skips[plugin] ?? words.nothingToCheck],
+    skipped: [words.skipped, PLUGIN_WORDS[plugin]?.skips?.[lang] ?? words.nothingToCheck],
   };
   const turned = row.turned.includes(plugin)
     ? [refusal ? words.passedBefore : words.refusedBefore]

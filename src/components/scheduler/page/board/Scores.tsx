@@ -1,7 +1,7 @@
 import type { Lang } from '../../../../store/view';
 import { printAmount, shortKey } from '../../refusalWords';
 import type { NodeScore, PluginScore } from '../../types';
-import { matrixTexts } from './matrixTexts';
+import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
 
 /** A node's points as a bar and as a sum. Like the lessons, bars leave out what all nodes get alike. */
 
@@ -24,18 +24,7 @@ export function sayShared(score: NodeScore | null, shared: Scored['shared'], lan
   return points > 0 ? matrixTexts[lang].forAll(points) : '';
 }
 
-/** Several default plugins begin alike; any other goes by its first two letters. */
-const INITIALS: Readonly<Record<string, string>> = {
-  TaintToleration: 'T',
-  NodeAffinity: 'A',
-  NodeResourcesFit: 'F',
-  VolumeBinding: 'V',
-  PodTopologySpread: 'S',
-  InterPodAffinity: 'P',
-  NodeResourcesBalancedAllocation: 'B',
-  ImageLocality: 'I',
-};
-const initialOf = (plugin: string) => INITIALS[plugin] ?? plugin.slice(0, 2);
+const initialOf = (plugin: string) => PLUGIN_WORDS[plugin]?.initial ?? plugin;
 
 interface ScoreBarProps extends Scored {
   /** The deciding points that fill the width. */
