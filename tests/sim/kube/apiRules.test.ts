@@ -5,6 +5,7 @@ import { parseSelector, readSelector } from '../../../src/kube/labelSelectors';
 import { canonicalQuantity, quantityError } from '../../../src/kube/quantity';
 import type { Deployment, KubeList, KubeObject, Status } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
+import podUpdates from './recorded/podUpdates.json';
 
 const maps = '/api/v1/namespaces/default/configmaps';
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
@@ -269,3 +270,27 @@ describe('the API server', () => {
     expect(specs[0]?.ports).toMatchObject([{ nodePort: expect.any(Number), targetPort: 80 }]);
   });
 });
+
+// Recorded from kube-apiserver 1.34.3, the first line of each cause. What it finds twice is said once here.
+it.each(podUpdates)(
+  'a pod is changed or not as by the real server: %#',
+  ({ spec, patch, causes }) => {
+    const cluster = booted.fork();
+    const pods = '/api/v1/namespaces/default/pods';
+    const containers = [{ name: 'a', image: 'a' }];
+    const pod = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'p' },
+      spec: { containers, ...spec },
+    };
+    cluster.create(pods, pod);
+    const type = { 'content-type': 'application/merge-patch+json' };
+    const { code, body } = cluster.ask('PATCH', `${pods}/p`, { spec: patch }, type);
+    const said = (body as Status).details?.causes ?? [];
+    expect(said.map(({ field, message }) => `${field}: ${message.split('\n')[0]}`)).toEqual([
+      ...new Set(causes),
+    ]);
+    expect(code).toBe(causes.length === 0 ? 200 : 422);
+  },
+);

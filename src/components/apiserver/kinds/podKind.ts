@@ -1,7 +1,15 @@
 import { isSameJson } from '../../../kernel/json';
 import { withLabelKeys } from '../../../kube/labelSelectors';
-import type { Container, Pod, PodAffinity, PodSpec, Toleration } from '../../../kube/types';
-import { type Causes, FINE, forbiddenField, required } from './causes';
+import type {
+  Container,
+  NodeSelectorTerm,
+  Pod,
+  PodAffinity,
+  PodSpec,
+  Requirement,
+  Toleration,
+} from '../../../kube/types';
+import { type Causes, FINE, forbiddenField, invalidValue } from './causes';
 import { hasOtherSpec, kind, withField, withStatusOf } from './kind';
 import { podColumns } from './podColumns';
 import { podDefaults } from './podDefaults';
@@ -16,7 +24,16 @@ export const podKind = kind({
   categories: ['all'],
   subresources: ['binding', 'eviction', 'status'],
   returnsDeleted: true,
-  defaulted: (object) => withField(object, 'spec', podDefaults((object as Pod).spec)),
+  defaulted: (object) => {
+    const spec = podDefaults((object as Pod).spec);
+    // apis/core/v1/conversion.go, Convert_v1_Pod_To_core_Pod.
+    const isNegative = (spec.terminationGracePeriodSeconds ?? 0) < 0;
+    return withField(
+      object,
+      'spec',
+      isNegative ? { ...spec, terminationGracePeriodSeconds: 1 } : spec,
+    );
+  },
   created: (object) => {
     const spec = withOwnLabels(object as Pod);
     return withField(withField(object, 'spec', spec), 'status', {
@@ -33,7 +50,7 @@ export const podKind = kind({
     const { spec } = object as Pod;
     if (before === null) return [...specCauses(spec, 'spec'), ...gateCauses(spec)];
     const { spec: old } = before as Pod;
-    return spec === old ? FINE : changeCauses(spec, old);
+    return isSameJson(spec, old) ? FINE : [...specCauses(spec, 'spec'), ...changeCauses(spec, old)];
   },
   warned: (object, before) => (before === null ? specWarnings((object as Pod).spec, 'spec') : []),
   trigger: 'spec.nodeName',
@@ -126,11 +143,13 @@ const CHANGEABLE = [
 ].join(',');
 
 function changeCauses(spec: PodSpec, old: PodSpec): Causes {
-  const containers = imageCauses(spec.containers, old.containers, 'spec.containers');
-  const isSameNumber = spec.containers.length === old.containers.length;
-  if (!isSameNumber)
-    return [forbiddenField('spec.containers', 'pod updates may not add or remove containers')];
-  const tolerations = tolerationCauses(spec.tolerations, old.tolerations);
+  for (const list of ['containers', 'initContainers'] as const)
+    if ((spec[list] ?? []).length !== (old[list] ?? []).length)
+      return [forbiddenField(`spec.${list}`, 'pod updates may not add or remove containers')];
+  const deadline = deadlineCauses(spec.activeDeadlineSeconds, old.activeDeadlineSeconds);
+  if (deadline.length > 0 && spec.activeDeadlineSeconds !== undefined) return deadline;
+  // No scheduler has looked at it yet, so its choice of nodes may still be narrowed.
+  const isGated = (old.schedulingGates ?? []).length > 0;
   const fixed = (one: PodSpec) =>
     ({
       ...one,
@@ -139,6 +158,10 @@ function changeCauses(spec: PodSpec, old: PodSpec): Causes {
       activeDeadlineSeconds: undefined,
       tolerations: undefined,
       schedulingGates: undefined,
+      ...(isGated && {
+        nodeSelector: undefined,
+        affinity: { ...one.affinity, nodeAffinity: undefined },
+      }),
     }) as unknown as PodSpec;
   const [now, then] = [fixed(spec), fixed(old)];
   const changed = isSameJson(now, then)
@@ -149,13 +172,77 @@ function changeCauses(spec: PodSpec, old: PodSpec): Causes {
           `pod updates may not change fields other than ${CHANGEABLE}\n${difference(then, now)}\n`,
         ),
       ];
-  return [...containers, ...tolerations, ...changed];
+  return [
+    ...deadline,
+    ...tolerationCauses(spec.tolerations, old.tolerations),
+    ...newGateCauses(spec, old),
+    ...(isGated ? [...selectorCauses(spec, old), ...termCauses(spec, old)] : FINE),
+    ...changed,
+  ];
 }
 
-function imageCauses(now: readonly Container[], then: readonly Container[], field: string): Causes {
-  return now.flatMap(({ image = '' }, i) =>
-    image.trim() === '' && then[i] !== undefined ? [required(`${field}[${i}].image`)] : FINE,
+function deadlineCauses(now: number | undefined, then: number | undefined): Causes {
+  const refused = (why: string) => [invalidValue('spec.activeDeadlineSeconds', now, why)];
+  if (now === undefined)
+    return then === undefined
+      ? FINE
+      : refused('must not update from a positive integer to nil value');
+  if (now < 0 || now >= 2 ** 31) return refused('must be between 0 and 2147483647, inclusive');
+  return now > (then ?? now) ? refused('must be less than or equal to previous value') : FINE;
+}
+
+function newGateCauses({ schedulingGates = [] }: PodSpec, old: PodSpec): Causes {
+  return schedulingGates.flatMap(({ name }, i) =>
+    old.schedulingGates?.some((one) => one.name === name)
+      ? FINE
+      : forbiddenField(
+          `spec.schedulingGates[${i}].name`,
+          `only deletion is allowed, but found new scheduling gate '${name}'`,
+        ),
   );
+}
+
+function selectorCauses({ nodeSelector: now }: PodSpec, { nodeSelector = {} }: PodSpec): Causes {
+  if (Object.entries(nodeSelector).every(([key, value]) => now?.[key] === value)) return FINE;
+  const sorted = now && Object.fromEntries(Object.entries(now).sort());
+  const why = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
+  return [invalidValue('spec.nodeSelector', sorted, why)];
+}
+
+/** Terms are alternatives: one more would widen the choice, one more requirement in a term narrows it. */
+function termCauses(spec: PodSpec, old: PodSpec): Causes {
+  const needs = 'requiredDuringSchedulingIgnoredDuringExecution';
+  const field = `spec.affinity.nodeAffinity.${needs}.nodeSelectorTerms`;
+  const [now, then = []] = [spec, old].map(
+    ({ affinity }) => affinity?.nodeAffinity?.[needs]?.nodeSelectorTerms,
+  );
+  if (then.length === 0) return FINE;
+  if (now?.length !== then.length) {
+    const why = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed';
+    return [invalidValue(field, now?.map(inGo), why)];
+  }
+  const why = 'only additions are allowed (no mutations or deletions)';
+  return now.flatMap((term, i) =>
+    narrows(term, then[i]) ? FINE : invalidValue(`${field}[${i}]`, inGo(term), why),
+  );
+}
+
+function narrows(now: NodeSelectorTerm, then: NodeSelectorTerm = {}): boolean {
+  const lists = ['matchExpressions', 'matchFields'] as const;
+  const isEmpty = (term: NodeSelectorTerm) => lists.every((list) => !term[list]?.length);
+  // An empty term matches no node.
+  if (isEmpty(then)) return isEmpty(now);
+  return lists.every((list) =>
+    (then[list] ?? []).every((one, i) => isSameJson(one, now[list]?.[i])),
+  );
+}
+
+/** The server shows its inner type, whose fields have no names for JSON. */
+function inGo({ matchExpressions, matchFields }: NodeSelectorTerm): object {
+  const all = (list?: readonly Requirement[]) =>
+    list?.map((one) => ({ Key: one.key, Operator: one.operator, Values: one.values ?? null })) ??
+    null;
+  return { MatchExpressions: all(matchExpressions), MatchFields: all(matchFields) };
 }
 
 function withoutImages(containers: readonly Container[] = []): readonly object[] {

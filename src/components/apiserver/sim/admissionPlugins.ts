@@ -33,6 +33,8 @@ interface Plugin {
   readonly name: string;
   /** The object as it goes on, or why it does not. */
   readonly admits?: (turn: ServerTurn, object: KubeObject, flight: InFlight) => KubeObject | Status;
+  /** What it makes of an object that is changed. */
+  readonly amends?: (object: KubeObject) => KubeObject;
   /** Asked after validation, of changes too: why not; '' = it may be stored. */
   readonly forbids?: (turn: ServerTurn, object: KubeObject, before: KubeObject | null) => string;
 }
@@ -228,25 +230,28 @@ const NODE_TROUBLE = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreac
 /** A pod stays 5 minutes on a node that has fallen silent (plugin/pkg/admission/defaulttolerationseconds). */
 const defaultTolerationSeconds: Plugin = {
   name: 'DefaultTolerationSeconds',
-  admits: (_turn, object) => {
-    if (object.kind !== 'Pod') return object;
-    const { spec } = object as Pod;
-    const { tolerations = [] } = spec;
-    const covers = ({ key = '', operator, effect }: Toleration, trouble: string) =>
-      (key === trouble || (key === '' && operator === 'Exists')) &&
-      (effect === undefined || effect === 'NoExecute');
-    const missing = NODE_TROUBLE.filter((key) => !tolerations.some((one) => covers(one, key)));
-    const added = missing.map(
-      (key): Toleration => ({
-        key,
-        operator: 'Exists',
-        effect: 'NoExecute',
-        tolerationSeconds: TOLERATED_SECONDS,
-      }),
-    );
-    return withField(object, 'spec', { ...spec, tolerations: [...tolerations, ...added] });
-  },
+  admits: (_turn, object) => withDefaultTolerations(object),
+  amends: withDefaultTolerations,
 };
+
+function withDefaultTolerations(object: KubeObject): KubeObject {
+  if (object.kind !== 'Pod') return object;
+  const { spec } = object as Pod;
+  const { tolerations = [] } = spec;
+  const covers = ({ key = '', effect }: Toleration, trouble: string) =>
+    (key === trouble || key === '') && (effect === undefined || effect === 'NoExecute');
+  const missing = NODE_TROUBLE.filter((key) => !tolerations.some((one) => covers(one, key)));
+  if (missing.length === 0) return object;
+  const added = missing.map(
+    (key): Toleration => ({
+      key,
+      operator: 'Exists',
+      effect: 'NoExecute',
+      tolerationSeconds: TOLERATED_SECONDS,
+    }),
+  );
+  return withField(object, 'spec', { ...spec, tolerations: [...tolerations, ...added] });
+}
 
 /** A new cluster has no such classes, and here none can be made (plugin/pkg/admission/runtimeclass). */
 const runtimeClass: Plugin = {
@@ -288,6 +293,10 @@ export function admitted(
     next = result as KubeObject; // the only other thing that it can be
   }
   return next;
+}
+
+export function amended(object: KubeObject): KubeObject {
+  return PLUGINS.reduce((next, { amends }) => amends?.(next) ?? next, object);
 }
 
 /** Validating admission; then what may be given only once is given. */

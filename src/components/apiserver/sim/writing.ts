@@ -6,7 +6,7 @@ import { type Causes, invalidValue } from '../kinds/causes';
 import { fieldOf, type Kind, withField } from '../kinds/kind';
 import { metadataCauses } from '../kinds/metadataRules';
 import type { InFlight, Reply, Verdict } from '../types';
-import { admitted, drawBelow, drawName, namespaceOf } from './admissionPlugins';
+import { admitted, amended, drawBelow, drawName, namespaceOf } from './admissionPlugins';
 import { decodeAs } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
@@ -263,7 +263,7 @@ function endpointOf(
     case 'finalize':
       return withField(before, 'spec', fieldOf(asked, 'spec'));
     default:
-      return kind.updated(kind.defaulted(asked), before);
+      return kind.updated(amended(kind.defaulted(asked)), before);
   }
 }
 
