@@ -267,14 +267,22 @@ export function faultsOfProfile(profile: WrittenProfile): Fault[] {
 function faultsAt(point: Point | 'multiPoint', enabled: readonly Named[]): Fault[] {
   const names = enabled.map(({ name }) => name);
   const able = extending(point);
-  const strangers = names.flatMap((name, i) =>
-    able.includes(name)
+  return names.flatMap((name, i) => {
+    // kube-scheduler names the Go interface; for multiPoint that of a point which the plugin extends.
+    const at = point === 'multiPoint' ? POINTS.find((one) => extending(one).includes(name)) : point;
+    const kind = `${at?.replace(/^./, (first) => first.toUpperCase())}Plugin`;
+    const fault = (what: string, remedy: string) => ({
+      path: [i, 'name'],
+      message: `plugin "${name}" ${what}`,
+      remedy,
+    });
+    if (!able.includes(name))
+      return fault(
+        `does not extend ${kind} plugin`,
+        suggestion(name, able) || 'leave it out: no plugin does',
+      );
+    return names.indexOf(name) === i
       ? []
-      : {
-          path: [i, 'name'],
-          message: `plugin "${name}" does not extend ${point}`,
-          remedy: suggestion(name, able) || 'leave it out: no plugin does',
-        },
-  );
-  return [...strangers, ...repeated(names, 'name', 'name it once')];
+      : fault(`already registered as "${kind}"`, 'name it once');
+  });
 }

@@ -38,7 +38,7 @@ const shape = v.pipe(
   v.minLength(1, 'at least one point must be specified'),
   v.check(
     (points) => points.every((one, i) => one.utilization > (points[i - 1]?.utilization ?? -1)),
-    'utilization values must be sorted in increasing order',
+    'values must be sorted in increasing order',
   ),
 );
 

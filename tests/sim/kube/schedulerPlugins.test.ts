@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
 import { HURDLES, REASONS } from '../../../src/components/scheduler/pending/knownReasons';
-import { extending, POINTS, type Point } from '../../../src/components/scheduler/schedulerConfig';
+import {
+  extending,
+  faultsOfProfile,
+  POINTS,
+  type Point,
+} from '../../../src/components/scheduler/schedulerConfig';
 import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
 
@@ -40,4 +45,14 @@ it('a plugin that is no default is only in a profile that enables it', () => {
 it('each filter has a reason that a pasted event is read by', () => {
   const known = Object.values(REASONS).map(({ hurdle }) => hurdle);
   expect(HURDLES.filter((one) => !known.includes(one))).toEqual([]);
+});
+
+it.each([
+  ['preScore', 'does not extend PreScorePlugin plugin'],
+  ['score', 'already registered as "ScorePlugin"'],
+  ['multiPoint', 'already registered as "ScorePlugin"'],
+])('a plugin twice at %s is refused in the words of kube-scheduler 1.34.3', (point, said) => {
+  const one = { name: 'ImageLocality' };
+  const [first] = faultsOfProfile({ plugins: { [point]: { enabled: [one, one] } } });
+  expect(first?.message).toBe(`plugin "ImageLocality" ${said}`);
 });

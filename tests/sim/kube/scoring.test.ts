@@ -180,3 +180,17 @@ it('preemption tries as many nodes as its args say, from where chance begins', (
     ],
   });
 });
+
+it('requests of the whole pod count for balance and not for room, as kube-scheduler 1.34.3 logs it', () => {
+  const status = { allocatable: { cpu: '4', memory: '4Gi', pods: '9' } };
+  const nodes = ['a', 'b'].map((name) => ({ ...nodeOf(name), status }));
+  const pod = podOf('db', {
+    resources: { requests: { cpu: '2100m' } },
+    containers: [{ name: 'db', resources: { requests: { cpu: '500m', memory: '0' } } }],
+  });
+  const plugins = reviewOf(profileOf(RELEASE), pod, snapshotFrom(nodes)).nodes[0]?.score?.plugins;
+  expect(plugins?.filter(({ plugin }) => plugin.startsWith('NodeResources'))).toMatchObject([
+    { plugin: 'NodeResourcesFit', score: 93 },
+    { plugin: 'NodeResourcesBalancedAllocation', score: 73 },
+  ]);
+});

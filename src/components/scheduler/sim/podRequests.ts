@@ -37,6 +37,15 @@ export function requestsOf(pod: Pod): PodRequests {
   return found;
 }
 
+/**
+ * What NodeResourcesFit scores the waiting pod by. kube-scheduler 1.34.3 overlooks requests of the whole pod there,
+ * though its filter, the sums of nodes and BalancedAllocation count them (seen in its log).
+ */
+export function scoredRequestsOf(pod: Pod): Amounts {
+  if (pod.spec.resources === undefined) return requestsOf(pod).nonZero;
+  return summed({ ...pod, spec: { ...pod.spec, resources: {} } }, NON_ZERO);
+}
+
 const allocatables = new WeakMap<Node, Amounts>();
 
 export function allocatableOf(node: Node): Amounts {

@@ -4,7 +4,7 @@ import type { Values } from '../../../explanation';
 import type { Amounts, NodeInfo, Refusal, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
 import { usageOf } from '../nodeCache';
-import { allocatableOf, isExtended, isScalar, requestsOf } from '../podRequests';
+import { allocatableOf, isExtended, isScalar, requestsOf, scoredRequestsOf } from '../podRequests';
 
 interface FitArgs {
   /** Extended resources that somebody else looks after; by name, or by what stands before the slash. */
@@ -167,7 +167,7 @@ function scorerOf(
       resource: name,
       usage: usageOf(snapshot, name),
       weight: weight || 1,
-      own: requestsOf(pod).nonZero[name] ?? 0,
+      own: scoredRequestsOf(pod)[name] ?? 0,
     }))
     .filter(({ resource, own }) => own > 0 || !isScalar(resource));
   const scored = (place: number, operands?: Values[]) => {
