@@ -288,7 +288,7 @@ it.each(podUpdates)(
     const type = { 'content-type': 'application/merge-patch+json' };
     const { code, body } = cluster.ask('PATCH', `${pods}/p`, { spec: patch }, type);
     const said = (body as Status).details?.causes ?? [];
-    expect(said.map(({ field, message }) => `${field}: ${message.split('\n')[0]}`)).toEqual([
+    expect(said.map(({ field, message }) => `${field}: ${message?.split('\n')[0]}`)).toEqual([
       ...new Set(causes),
     ]);
     expect(code).toBe(causes.length === 0 ? 200 : 422);
