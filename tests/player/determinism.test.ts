@@ -102,7 +102,8 @@ describe('seeking', () => {
         world = runUntil(system, world, { step });
         // To and fro: it must not matter where one comes from.
         history.worldAt(history.length - step);
-        expect(fingerprintOf(history.worldAt(step))).toBe(fingerprintOf(world));
+        // Megabytes: neither hashed nor, if they differ, printed.
+        expect(canonicalJson(history.worldAt(step)) === canonicalJson(world), `${step}`).toBe(true);
       }
     }
   });

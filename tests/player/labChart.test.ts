@@ -60,6 +60,7 @@ timeline:
 }
 
 const SEED = 11;
+const EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 15;
 async function loaded(lane: string, actions: readonly UserAction[] = []): Promise<InProcessPlayer> {
   const player = new InProcessPlayer();
   await player.load({ scenario: scenarioOf(lane), seed: SEED, actions });
@@ -98,12 +99,12 @@ function stateOf(machine: string, entity: string, context: Readonly<Record<strin
 }
 
 describe.each(NAMES)('the charts of %s', (lane) => {
-  test('show where each actor is, and how it came there, at 30 events of the run', async () => {
+  test(`show where each actor is, and how it came there, at ${EVENTS} events of the run`, async () => {
     const player = await loaded(lane);
     const { end } = await player.seek('end');
     const seen = new Set<string>();
     let taken = 0;
-    for (let n = 0; n < 30; n += 1) {
+    for (let n = 0; n < EVENTS; n += 1) {
       const drawn = drawInteger(SEED, 'events', n, { min: 1, max: end.step });
       const { at } = await player.seek({ step: drawn });
       // The view is that of the whole instant, so the charts are asked behind its last event too.
