@@ -22,12 +22,14 @@ import type { Change } from '../components/scheduler/pending/menders';
 import {
   answerTexts,
   canEvictionHelp,
+  countsReplicas,
   FULL_DUMP,
   printBetween,
   SHORT_DUMP,
   sayChange,
   sayDiagnosis,
   sayEviction,
+  sayFirstStep,
   sayLine,
   sayLineNotes,
   sayNotes,
@@ -118,11 +120,14 @@ function choices(dump: Dump, near: readonly string[]): string {
     : `these wait: ${some(waiting)}`;
 }
 
-function exitCodeOf({ state, isCertain, wanted }: Diagnosis, { count, next }: Replicas): number {
+function exitCodeOf(
+  { state, isCertain, isUnseen, wanted }: Diagnosis,
+  { count, next }: Replicas,
+): number {
   if (state === 'noNodes' || state === 'otherScheduler') return 3;
   if (state !== 'fits') return ['placed', 'starting', 'ended', 'deleted'].includes(state) ? 0 : 1;
   if (count < (wanted ?? 0)) return next === null ? 3 : 1;
-  return isCertain ? 0 : 3;
+  return isCertain && !isUnseen ? 0 : 3;
 }
 
 /** Names and rows of the text; the JSON has all. */
@@ -142,6 +147,7 @@ function asText(found: Diagnosis, replicas: Replicas, release: Release): string 
   const fragments = review.wording.flatMap((one) =>
     typeof one !== 'string' && one.of === 'filter' ? one : [],
   );
+  const step = sayFirstStep(found, 'en');
   const told = (changes: readonly Change[]) =>
     changes
       .flatMap((one) => [sayChange(one, 'en')[1], ...one.diff, ...one.commands])
@@ -163,22 +169,25 @@ function asText(found: Diagnosis, replicas: Replicas, release: Release): string 
   const next = replicas.count > 0 ? replicas.next : null;
   return paragraphs(
     [sayDiagnosis(found, replicas, 'en').join(' ')],
+    step && [`First, ${step.title}. ${step.about}`, ...step.lines.map((line) => `      ${line}`)],
     message !== '' && [
       `In the words of ${versionOf(release)}:`,
       message,
       ...fragments.map(({ text, nodes }) => `  ${text}: ${some(nodes)}`),
     ],
-    feasible.length > 0 && [`Feasible: ${some(feasible)}`],
+    feasible.length > 0 && [
+      `Feasible${found.state === 'refused' ? ' in what was checked' : ''}: ${some(feasible)}`,
+    ],
     recorded && [
       words.differs[recorded.differs],
       ...(recorded.differs === 'no' ? [] : [recorded.message]),
     ],
     rows.length > 0 && [
-      'Smallest change for each node:',
+      step && found.cause ? 'Or get around it, node by node:' : 'Smallest change for each node:',
       ...rows,
       ...(rest > 0 ? [`  ${rest} more need larger changes`] : []),
     ],
-    review.nodes.length > 0 && [
+    countsReplicas(found) && [
       sayReplicas(replicas, 'en'),
       ...(next ? [`${words.next} ${next.message}`] : []),
       ...(next?.remedy ? [words.one(next.remedy.node, sayRemedy(next.remedy, 'en'))] : []),
@@ -205,6 +214,7 @@ function asJson(found: Diagnosis, replicas: Replicas, { problems }: Dump, releas
     summary: sayDiagnosis(found, replicas, 'en').join(' '),
     release: versionOf(release),
     ...plain,
+    firstStep: sayFirstStep(found, 'en'),
     requests,
     tied,
     preemption: preemption && { node: preemption.node, victims: preemption.victims.map(keyOf) },

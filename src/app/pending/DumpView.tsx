@@ -11,8 +11,10 @@ import { recognise } from '../../components/scheduler/pending/failedLine';
 import { meaningOf } from '../../components/scheduler/pending/knownReasons';
 import type { Change } from '../../components/scheduler/pending/menders';
 import {
+  countsReplicas,
   FULL_DUMP,
   sayChange,
+  sayFirstStep,
   sayNotes,
   sayRemedy,
   sayReplicas,
@@ -77,7 +79,9 @@ function Pods({ summary: { pods } }: { readonly summary: Summary }) {
                 {isMixed && <small className="mono">{key.split('/')[0]}</small>}
                 <b className="mono">{name}</b>
                 <span>
-                  {reason && state === 'unschedulable'
+                  {reason &&
+                  reason.id !== 'unknown' &&
+                  (state === 'unschedulable' || state === 'refused')
                     ? meaningOf(reason, lang).title
                     : state && words.states[state]}
                 </span>
@@ -104,14 +108,16 @@ function Answer({
   const { lang, words } = useWords();
   const { review, remedies, message, state } = found;
   const link = useLink(review.wording);
-  const node = link.picked || (message === '' ? '' : (remedies[0]?.[0]?.node ?? ''));
+  const node =
+    link.picked ||
+    (message === '' || sayFirstStep(found, lang) ? '' : (remedies[0]?.[0]?.node ?? ''));
   if (review.nodes.length === 0) return <Remarks found={found} />;
   const isTried = ['unschedulable', 'preempts', 'nominated'].includes(state);
   return (
     <>
       <section className="wp-said">
         <div className="wp-head">
-          <h2>{isTried ? words.wrote : words.would}</h2>
+          <h2>{isTried ? words.wrote : state === 'refused' ? words.checked : words.would}</h2>
           {message !== '' &&
             VIEWS.map((one) => (
               <button
@@ -248,7 +254,7 @@ function Remarks({ found }: { readonly found: Diagnosis }) {
   const hasNodes = review.nodes.length > 0;
   return (
     <div className="wp-notes">
-      {hasNodes && (
+      {countsReplicas(found) && (
         <p data-replicas={replicas?.count}>
           <b>{replicas ? sayReplicas(replicas, lang) : words.counting}</b>{' '}
           {replicas?.next && replicas.count > 0 && (
@@ -278,7 +284,7 @@ function Remarks({ found }: { readonly found: Diagnosis }) {
 }
 
 function Remedies({
-  found: { remedies: rows, feasible, review },
+  found,
   node,
   reveals,
   onPick,
@@ -290,6 +296,8 @@ function Remedies({
   readonly onPick: (node: string) => void;
 }) {
   const { lang, words } = useWords();
+  const { remedies: rows, feasible, review } = found;
+  const step = sayFirstStep(found, lang);
   const list = useFirst(rows, 7);
   const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -298,14 +306,31 @@ function Remedies({
   const own = rows.flat().find((one) => one.node === node);
   return (
     <section className="wp-remedies">
-      <h2 className="wp-head">{words.smallest}</h2>
+      {step && (
+        <>
+          <h2 className="wp-head">{words.first}</h2>
+          <div className="wp-card wp-first">
+            <div className="wp-step">
+              <h3>{step.title}</h3>
+              <p>{step.about}</p>
+              {step.lines.length > 0 && <Copyable lines={step.lines} />}
+            </div>
+          </div>
+        </>
+      )}
+      <h2 className="wp-head">{step && found.cause ? words.around : words.smallest}</h2>
       <div aria-live="polite" ref={card}>
         {own ? (
           <Card remedy={own} />
         ) : rows.length === 0 ? (
-          <p>{feasible.length < review.nodes.length ? words.asking : words.allTake}</p>
+          <p>
+            {feasible.length < review.nodes.length
+              ? words.asking
+              : found.state !== 'refused' && words.allTake}
+          </p>
         ) : (
-          node !== '' && <p className="wp-card">{words.noChange(node)}</p>
+          node !== '' &&
+          found.state !== 'refused' && <p className="wp-card">{words.noChange(node)}</p>
         )}
       </div>
       <ul>

@@ -143,6 +143,8 @@ const pluginConfig = v.variant('name', [
     ),
   ),
   argsFor('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
+  // Without claims of devices its filter takes no time; kube-scheduler writes this into every configuration.
+  argsFor('DynamicResources', { filterTimeout: v.optional(v.string()) }),
   argsFor(EXPRESSION, { expression }),
 ]);
 

@@ -100,7 +100,7 @@ describe('the smallest change', () => {
     const found = mended(JSON.parse(exampleDump()).items, 'search-2');
     expect(found.message).toBe(EXAMPLE_LINE);
     expect(found.remedies.map(([first]) => first?.node).join(' ')).toBe(
-      'a-1 a-3 c-3 a-4 a-5 b-1 gpu-1 c-6 a-2 cp-1',
+      'a-1 a-3 c-3 a-4 a-5 b-1 c-6 a-2 gpu-1 cp-1',
     );
   });
 
@@ -189,9 +189,9 @@ describe('the smallest change', () => {
       node('n3', { taints }, { disk: 'ssd' }),
     ];
     expect(rows(mended([...nodes, pod('web', '1', { affinity })]))).toEqual([
+      'n3: mend the node (unreachable)',
       'n1: accept disk=hdd too',
       'n2: do without disk In ssd',
-      'n3: mend the node (unreachable)',
     ]);
   });
 

@@ -1,17 +1,26 @@
 import { keyOf } from '../../../kube/api';
 import type { Release } from '../../../kube/release';
-import { classOf, type PersistentVolumeClaim, type StorageClass } from '../../../kube/storage';
+import {
+  claimsOf,
+  classOf,
+  type PersistentVolumeClaim,
+  SELECTED_NODE,
+  type StorageClass,
+} from '../../../kube/storage';
+import { parseTime } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
 import { nearest } from '../../suggest';
 import { reviewOf, snapshotFrom } from '../review';
 import { DEFAULT_SCHEDULER, schedulerNameOf } from '../schedulerConfig';
 import { findFeasibleNodes } from '../sim/algorithm';
 import { textOf } from '../sim/fitError';
+import { priorityOf } from '../sim/nodeCache';
 import { profileOf } from '../sim/plugins';
 import type { Review, Snapshot } from '../types';
-import { allOf, type Dump, finished, isByHand, type Work } from './dump';
+import { type Cause, causeOf, few, nearestReason } from './causes';
+import { allOf, type Dump, finished, hasLostObjects, isByHand, isListed, type Work } from './dump';
 import { readLine, recognise } from './failedLine';
-import { HURDLES, REASONS, type Recognised } from './knownReasons';
+import { type Hurdle, REASONS, type Recognised } from './knownReasons';
 import { claimNameOf } from './menders';
 import { type Remedy, remediesFor, rowsOf, type Search } from './remedies';
 
@@ -22,7 +31,7 @@ export interface Diagnosis {
   readonly state: PodState;
   /** The node that it has, that is kept for it, or that it would get; '' = none, or chance decides. */
   readonly node: string;
-  /** What the state is about: the gates, the scheduler's name, what the kubelet says. */
+  /** What the state is about: the gates, the scheduler's name, what the kubelet says, who leaves, the recorded reason. */
   readonly detail: string;
   /** Of a pod that has a node: as if it came anew. */
   readonly review: Review;
@@ -33,6 +42,11 @@ export interface Diagnosis {
     readonly message: string;
     readonly differs: 'no' | 'inWords' | 'yes';
   } | null;
+  readonly cause: Cause | null;
+  /** It is in the cluster, and no scheduler has written a word on it. */
+  readonly isUnseen: boolean;
+  /** The dump has the kinds that only the long command brings: asking for that again would add nothing. */
+  readonly isFullDump: boolean;
   /** The smallest first; nodes that need the same share a row. */
   readonly remedies: readonly (readonly Remedy[])[];
   readonly gaps: readonly Gap[];
@@ -45,6 +59,10 @@ export interface Diagnosis {
 export type PodState =
   | 'unschedulable'
   | 'fits'
+  /** Nothing here refuses it, but its own condition does, for a reason that could not be checked. */
+  | 'refused'
+  /** It has waited, and no scheduler has looked at it. */
+  | 'unseen'
   /** Others would have to leave for it, or were told to. */
   | 'preempts'
   | 'nominated'
@@ -69,6 +87,7 @@ export type Gap =
   | 'admission'
   | 'pods'
   | 'broken'
+  | 'configuration'
   | 'rules'
   | 'budgets'
   | 'owners'
@@ -114,7 +133,10 @@ export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagn
 }
 
 export function* withRemedies(found: Diagnosis, search: Search): Work<Diagnosis> {
-  return { ...found, remedies: rowsOf(yield* remediesFor(search, found.review)) };
+  const remedies = yield* remediesFor(search, found.review);
+  const first = new Set(found.cause?.nodes);
+  const rank = ({ node, stuck }: Remedy) => Number(stuck !== null || !first.has(node));
+  return { ...found, remedies: rowsOf(remedies.toSorted((a, b) => rank(a) - rank(b))) };
 }
 
 /** All but the remedies, which take many times as long. */
@@ -123,22 +145,28 @@ export function examine(dump: Dump, pod: Pod, search: Search): Diagnosis {
   const feasible = review.nodes
     .filter(({ refusals }) => refusals.length === 0)
     .map(({ name }) => name);
-  const state = evidentState(dump, pod) ?? searchedState(pod, review);
+  const gaps = gapsOf(dump, pod, search, review);
+  const unchecked = feasible.length > 0 ? uncheckedReason(dump, pod, gaps) : undefined;
+  const state = evidentState(dump, pod) ?? (unchecked ? 'refused' : searchedState(pod, review));
   // Nodes that were not dumped are no nodes that do not exist.
   const message = review.nodes.length === 0 ? '' : textOf(review.wording);
   const said = recordedOf(pod);
-  const gaps = gapsOf(dump, pod, search, review);
   const promised = state === 'nominated' ? pod.status.nominatedNodeName : review.preemption?.node;
   return {
     key: keyOf(pod),
     state,
-    node: pod.spec.nodeName || promised || review.node,
-    detail: detailOf(dump, pod, state),
+    node: state === 'refused' ? '' : pod.spec.nodeName || promised || review.node,
+    detail: unchecked && state === 'refused' ? unchecked.reason : detailOf(dump, pod, state),
     review,
     feasible,
     message,
     recorded:
       said === '' || state === 'gated' ? null : { message: said, differs: compared(said, message) },
+    cause: state === 'unschedulable' ? causeOf(dump, search, review) : null,
+    isUnseen:
+      ['unseen', 'fits', 'unschedulable', 'preempts'].includes(state) && isUnseen(dump, pod),
+    // Every cluster has some of these.
+    isFullDump: ['Namespace', 'PriorityClass', 'Service'].every((kind) => dump.kinds.has(kind)),
     remedies: [],
     gaps,
     isCertain: gaps.every((gap) => HARMLESS.includes(gap)),
@@ -166,29 +194,44 @@ function writtenFor({ profiles }: Dump, { spec }: Pod) {
 }
 
 /** A claim that was not dumped is not a claim that is missing. The same pod where all can be checked. */
-export function checkable({ objects, kinds, problems }: Dump, pod: Pod): Pod {
+export function checkable(dump: Dump, pod: Pod): Pod {
+  const { objects, kinds } = dump;
+  const isRecorded = (id: Recognised['id'], name = '') =>
+    recordedReasons(pod).some((one) => one.id === id && one.name === name);
   const isKnown = (volume: Readonly<Record<string, unknown>>) => {
     const name = claimNameOf(pod, volume);
     if (name === undefined) return true;
-    const claim = allOf<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').find(
-      (one) => keyOf(one) === `${pod.metadata.namespace}/${name}`,
-    );
-    // What is sought may be what could not be read.
-    const isListed = (kind: string) => kinds.has(kind) && problems.length === 0;
+    const claims = allOf<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
+    const claim = claims.find((one) => keyOf(one) === `${pod.metadata.namespace}/${name}`);
     if (claim === undefined)
-      return isListed('PersistentVolumeClaim') && !('ephemeral' in volume && isByHand(pod));
+      return (
+        isRecorded('noClaim', name) ||
+        (isListed(dump, 'PersistentVolumeClaim') && !('ephemeral' in volume && isByHand(pod)))
+      );
     const named = (kind: string, own: string) =>
       objects.find((one) => one.kind === kind && one.metadata.name === own);
     const { volumeName } = claim.spec;
     if (volumeName)
-      return isListed('PersistentVolume') || named('PersistentVolume', volumeName) !== undefined;
+      return (
+        isListed(dump, 'PersistentVolume') || named('PersistentVolume', volumeName) !== undefined
+      );
     const own = named('StorageClass', classOf(claim)) as StorageClass | undefined;
     // No controller has had its chance with a claim that was written by hand.
     if (own?.volumeBindingMode !== 'WaitForFirstConsumer')
       return (
-        !isByHand(claim) && (own !== undefined || classOf(claim) === '' || isListed('StorageClass'))
+        !isByHand(claim) &&
+        (own !== undefined ||
+          classOf(claim) === '' ||
+          isListed(dump, 'StorageClass') ||
+          isRecorded('unbound'))
       );
-    return own.provisioner !== 'kubernetes.io/no-provisioner' || kinds.has('PersistentVolume');
+    if (own.provisioner !== 'kubernetes.io/no-provisioner' || kinds.has('PersistentVolume'))
+      return true;
+    // kubectl prints nothing of a kind that has no objects. Who dumps claims and classes has asked for volumes too,
+    // unless a bound claim shows that there are some.
+    if (hasLostObjects(dump) || claims.some(({ status }) => status?.phase === 'Bound'))
+      return false;
+    return isRecorded('noVolume') || !(isByHand(claim) || isByHand(own));
   };
   const { volumes = [] } = pod.spec;
   if (volumes.every(isKnown)) return pod;
@@ -218,7 +261,71 @@ function evidentState(dump: Dump, pod: Pod): PodState | null {
     );
     return isAtWork ? 'otherScheduler' : 'noScheduler';
   }
+  if (isUnseen(dump, pod) && hasWaited(dump, pod)) return 'unseen';
   return dump.objects.some(({ kind }) => kind === 'Node') ? null : 'noNodes';
+}
+
+function isUnseen({ objects }: Dump, pod: Pod): boolean {
+  const { phase, conditions, nominatedNodeName } = pod.status;
+  if (isByHand(pod) || phase !== 'Pending' || nominatedNodeName) return false;
+  if (conditions?.some(({ type }) => type === 'PodScheduled')) return false;
+  // While a volume is made for it, the scheduler has written on the claim alone.
+  return !claimsOf(pod).some(({ key }) =>
+    allOf<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').some(
+      (one) =>
+        keyOf(one) === key && !one.spec.volumeName && one.metadata.annotations?.[SELECTED_NODE],
+    ),
+  );
+}
+
+/** Our choice: twice the 15 s of the lease, after which another copy of the scheduler takes over. */
+const PATIENCE_MICROS = 30_000_000;
+const newestTimes = new WeakMap<Dump, number>();
+
+/** A dump does not say when it was made: not before its newest time. A deletionTimestamp may lie ahead. */
+function hasWaited(dump: Dump, pod: Pod): boolean {
+  const { objects } = dump;
+  const newest =
+    newestTimes.get(dump) ??
+    [
+      ...objects.map(({ metadata }) => metadata.creationTimestamp),
+      ...allOf<Node>(objects, 'Node').flatMap(({ status }) =>
+        status.conditions?.map((one) => one.lastHeartbeatTime),
+      ),
+      ...allOf<Pod>(objects, 'Pod').flatMap(({ status }) =>
+        status.conditions?.map((one) => one.lastTransitionTime),
+      ),
+    ].reduce((most, time) => Math.max(most, parseTime(time ?? '') || 0), 0);
+  newestTimes.set(dump, newest);
+  return newest - parseTime(pod.metadata.creationTimestamp) >= PATIENCE_MICROS;
+}
+
+/** Where a gap may hide a refusal. */
+const HIDDEN: Partial<Record<Gap, readonly Hurdle[]>> = {
+  volumes: ['pod', 'disks', 'attach', 'volumes', 'zone'],
+  namespaces: ['company'],
+  devices: ['pod', 'devices'],
+  pods: ['ports', 'room', 'disks', 'attach', 'company'],
+  broken: ['ports', 'room', 'disks', 'attach', 'spread', 'company'],
+};
+
+/** A reason in the pod's own condition that this dump can neither confirm nor call past. */
+function uncheckedReason(dump: Dump, pod: Pod, gaps: readonly Gap[]) {
+  return recordedReasons(pod).find(({ id }) => {
+    if (id === 'gated' || id === 'noNodes') return false;
+    if (id === 'unknown' || id === 'storage') return true;
+    if (id === 'enforced') return writtenFor(dump, pod) === undefined;
+    if (id === 'attach' && !dump.kinds.has('CSINode')) return true;
+    return gaps.some((gap) => HIDDEN[gap]?.some((hurdle) => hurdle === REASONS[id].hurdle));
+  });
+}
+
+/** What is no list of reasons, such as an error of binding, is one unknown reason. */
+function recordedReasons(pod: Pod): readonly (Recognised & { readonly reason: string })[] {
+  const reason = recordedOf(pod);
+  return reason === ''
+    ? []
+    : (readLine(reason)?.fragments ?? [{ id: 'unknown', name: '', reason }]);
 }
 
 function searchedState({ status }: Pod, { wording, preemption }: Review): PodState {
@@ -229,7 +336,17 @@ function searchedState({ status }: Pod, { wording, preemption }: Review): PodSta
   return preemption === null ? 'unschedulable' : 'preempts';
 }
 
-function detailOf(dump: Dump, { spec, status }: Pod, state: PodState): string {
+function detailOf(dump: Dump, pod: Pod, state: PodState): string {
+  const { spec, status } = pod;
+  if (state === 'nominated') {
+    const leaving = allOf<Pod>(dump.objects, 'Pod').filter(
+      (one) =>
+        one.spec.nodeName === status.nominatedNodeName &&
+        one.metadata.deletionTimestamp !== undefined &&
+        priorityOf(one) < priorityOf(pod),
+    );
+    return few(leaving.map(({ metadata }) => metadata.name));
+  }
   if (state === 'gated') return (spec.schedulingGates ?? []).map(({ name }) => name).join(', ');
   if (state === 'noScheduler' || state === 'otherScheduler') return spec.schedulerName ?? '';
   if (state === 'ended') return status.reason ?? status.phase ?? '';
@@ -262,7 +379,7 @@ function compared(recorded: string, ours: string): 'no' | 'inWords' | 'yes' {
   return recorded === ours ? 'no' : gist(recorded) === gist(ours) ? 'inWords' : 'yes';
 }
 
-function gapsOf(dump: Dump, pod: Pod, { release }: Search, review: Review): Gap[] {
+function gapsOf(dump: Dump, pod: Pod, { release }: Search, review?: Review): Gap[] {
   const { kinds, objects } = dump;
   const { spec, metadata } = pod;
   const pods = allOf<Pod>(objects, 'Pod');
@@ -289,11 +406,12 @@ function gapsOf(dump: Dump, pod: Pod, { release }: Search, review: Review): Gap[
         (Boolean(spec.priorityClassName) && spec.priority === undefined)),
     // A machine that was really booted has pods of kube-system, too.
     pods: isReal && new Set(pods.map((one) => one.metadata.namespace)).size < 2,
-    broken: dump.problems.length > 0,
+    broken: hasLostObjects(dump),
+    configuration: dump.configurationFaults > 0 && writtenFor(dump, pod) === undefined,
     rules: isForeign(dump, pod),
-    budgets: review.preemption !== null && !kinds.has('PodDisruptionBudget'),
+    budgets: review?.preemption != null && !kinds.has('PodDisruptionBudget'),
     owners:
-      review.nodes.some(({ score }) => score !== null) &&
+      review?.nodes.some(({ score }) => score !== null) === true &&
       metadata.ownerReferences !== undefined &&
       spec.topologySpreadConstraints === undefined &&
       !(kinds.has('ReplicaSet') && kinds.has('Service')),
@@ -309,7 +427,7 @@ export interface Listed {
   readonly isWaiting: boolean;
   /** null = not looked into yet. */
   readonly state: PodState | null;
-  /** What refuses it most often on nodes of the right kind, else on those where it comes furthest. */
+  /** What refuses it on the nearest nodes, or in its own condition. */
   readonly reason: Recognised | null;
 }
 
@@ -328,24 +446,20 @@ export function listPods(dump: Dump): readonly Listed[] {
     if (state !== null || !isWaiting || glanced === GLANCED_MOST) return line;
     glanced += 1;
     const search = searchFor(dump, pod);
-    const { feasible, refused, refusals } = findFeasibleNodes(
-      search.profile,
-      search.pod,
-      search.snapshot,
-    );
-    if (feasible.length > 0)
+    const { feasible, refused } = findFeasibleNodes(search.profile, search.pod, search.snapshot);
+    if (feasible.length > 0) {
+      const reason = uncheckedReason(dump, pod, gapsOf(dump, pod, search));
+      if (reason) return { ...line, state: 'refused', reason };
       return { ...line, state: checkable(dump, pod) === pod ? 'fits' : null };
-    const all = (refused ? [refused] : refusals).flatMap(({ reasons }) => reasons);
-    const weight = (text: string) => {
-      const { hurdle, yields } = REASONS[recognise(text).id];
-      return yields
-        ? HURDLES.length + all.filter((one) => one === text).length
-        : HURDLES.indexOf(hurdle ?? 'pod');
-    };
-    const [reason = null] = [...new Set(all)].sort((a, b) => weight(b) - weight(a)).map(recognise);
+    }
+    const reason = refused ? recognise(refused.reasons.join(', ')) : nearestReason(search);
     return { ...line, state: 'unschedulable', reason };
   });
   const rank = ({ isWaiting, state }: Listed) =>
-    isWaiting ? (state === 'starting' ? 2 : Number(state !== 'unschedulable')) : 3;
+    isWaiting
+      ? state === 'starting'
+        ? 2
+        : Number(state !== 'unschedulable' && state !== 'refused' && state !== 'unseen')
+      : 3;
   return listed.sort((a, b) => rank(a) - rank(b));
 }

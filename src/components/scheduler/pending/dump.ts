@@ -20,6 +20,8 @@ export interface Dump {
   readonly kinds: ReadonlySet<string>;
   /** Of every KubeSchedulerConfiguration. */
   readonly profiles: readonly WrittenProfile[];
+  /** So many of the problems are those of configurations, which were dropped for them. */
+  readonly configurationFaults: number;
   /** Of the newest kubelet, since none may be newer than the control plane; null = no node says it. */
   readonly release: Release | null;
   readonly problems: readonly DumpProblem[];
@@ -58,10 +60,17 @@ interface Pile {
   readonly templates: Map<string, Template>;
   readonly kinds: Set<string>;
   readonly profiles: WrittenProfile[];
+  configurationFaults: number;
 }
 
 export function* readDump(files: readonly DumpFile[]): Work<Dump> {
-  const pile: Pile = { objects: new Map(), templates: new Map(), kinds: new Set(), profiles: [] };
+  const pile: Pile = {
+    objects: new Map(),
+    templates: new Map(),
+    kinds: new Set(),
+    profiles: [],
+    configurationFaults: 0,
+  };
   const problems: DumpProblem[] = [];
   const size = files.reduce((sum, { text }) => sum + text.length, 0);
   let before = 0;
@@ -89,6 +98,15 @@ export function* readDump(files: readonly DumpFile[]): Work<Dump> {
 
 export function allOf<O extends KubeObject>(objects: readonly KubeObject[], kind: O['kind']): O[] {
   return objects.filter((one): one is O => one.kind === kind);
+}
+
+export function hasLostObjects({ problems, configurationFaults }: Dump): boolean {
+  return problems.length > configurationFaults;
+}
+
+/** Whether one that is absent does not exist. What is sought may also be what could not be read. */
+export function isListed(dump: Dump, kind: string): boolean {
+  return dump.kinds.has(kind) && !hasLostObjects(dump);
 }
 
 /** `v1.29.3-eks-ae9a62a`; without a patch, a late one. */
@@ -140,7 +158,11 @@ function take(pile: Pile, value: unknown, listed: string, depth = 0): string[] {
     return items.flatMap((one) => take(pile, one, inner, depth + 1));
   }
   if (kind === '') return ['no Kubernetes object: it has no kind'];
-  if (kind === 'KubeSchedulerConfiguration') return takeConfiguration(pile, given);
+  if (kind === 'KubeSchedulerConfiguration') {
+    const faults = takeConfiguration(pile, given);
+    pile.configurationFaults += faults.length;
+    return faults.map((fault) => `${kind}: ${fault}`);
+  }
   const { managedFields: _, ...metadata } = fieldsOf(given.metadata);
   const name = metadata.name ?? metadata.generateName;
   const isWorkload = WORKLOADS.includes(kind) && metadata.ownerReferences === undefined;
@@ -222,11 +244,33 @@ function templateOf(kind: string, given: Fields): Template | string {
   return { pod: pod as Pod, wanted, hasOwnClaims: spec.volumeClaimTemplates != null };
 }
 
-function takeConfiguration(pile: Pile, { profiles, percentageOfNodesToScore }: Fields): string[] {
-  const say = (path: string | null, message: string) =>
-    `KubeSchedulerConfiguration: ${path}: ${message}`;
+/** Of KubeSchedulerConfiguration v1 (kube-scheduler/config/v1/types.go), which is decoded strictly. */
+// biome-ignore format: a row
+const SETTINGS = ['apiVersion', 'kind', 'parallelism', 'leaderElection', 'clientConnection', 'enableProfiling', 'enableContentionProfiling', 'percentageOfNodesToScore', 'podInitialBackoffSeconds', 'podMaxBackoffSeconds', 'profiles', 'extenders', 'delayCacheUntilActive'];
+const NO_START = 'kube-scheduler 1.34 would not start';
+
+function sayIssue(issue: v.BaseIssue<unknown>): string {
+  const path = v.getDotPath(issue) ?? '';
+  if (issue.expected === 'never')
+    // These two are fields of the real one.
+    return /\.(args\.shape|matchLabelKeys)$/.test(path)
+      ? `${path}: not modelled`
+      : `unknown field "${path}"; ${NO_START}`;
+  const isPlugin = /(abled|pluginConfig)\.\d+\.name$/.test(path) && typeof issue.input === 'string';
+  return `${path}: ${isPlugin ? `${issue.received} is not known here` : issue.message}`;
+}
+
+function takeConfiguration(pile: Pile, given: Fields): string[] {
+  const { apiVersion, profiles, percentageOfNodesToScore } = given;
+  if (typeof apiVersion === 'string' && apiVersion !== 'kubescheduler.config.k8s.io/v1')
+    return [
+      `no kind "KubeSchedulerConfiguration" is registered for version "${apiVersion}"; ${NO_START}`,
+    ];
+  const unknown = Object.keys(given).filter((field) => !SETTINGS.includes(field));
+  if (unknown.length > 0) return unknown.map((field) => `unknown field "${field}"; ${NO_START}`);
+  const say = (path: string, message: string) => `${path}: ${message}`;
   const read = v.safeParse(scheduler, { profiles, percentageOfNodesToScore });
-  if (!read.success) return read.issues.map((one) => say(v.getDotPath(one), one.message));
+  if (!read.success) return read.issues.map(sayIssue);
   const faults = faultsOfScheduler(read.output, []);
   const [first] = Object.values(schedulerOf(read.output).configurations);
   if (first?.profiles.some((one) => expressionOf(one) !== undefined))

@@ -3,7 +3,14 @@ import { keyOf } from '../../../kube/api';
 import { isMet, selects } from '../../../kube/labelSelectors';
 import { milliValueOf, unitsOf } from '../../../kube/quantity';
 import { isSince, type Release } from '../../../kube/release';
-import type { Node, Pod, PodAffinityTerm, Requirement, Resources } from '../../../kube/types';
+import type {
+  Node,
+  Pod,
+  PodAffinityTerm,
+  Requirement,
+  Resources,
+  Taint,
+} from '../../../kube/types';
 import type { Values } from '../../explanation';
 import { printAmount, shortKey } from '../refusalWords';
 import { priorityOf, withoutPod } from '../sim/nodeCache';
@@ -24,7 +31,7 @@ export interface Change {
   readonly values: Values;
   /** How much of a wish it gives up: a part of a request, or 1 for a whole rule. */
   readonly amount: number;
-  /** It works, and few would want it: the control plane, no GPU, no data. */
+  /** It works, and few would want it: the control plane, a GPU's node for nothing, no GPU, no data. */
   readonly isLastResort: boolean;
   readonly edits: readonly Edit[];
   /** Empty = a manifest is edited. */
@@ -88,11 +95,30 @@ function uncordon({ node }: Refused): Change {
   return change('uncordon', {}, edits, { commands: [kubectl('uncordon', node.metadata.name)] });
 }
 
-function tolerate({ pod, node }: Refused): Change | null {
+export function sortOfTaint({ key }: Taint) {
+  return recognise(`node(s) had untolerated taint {${key}: }`);
+}
+
+const HARDWARE = /gpu|\btpu|nvidia|neuron|gaudi|fpga|accelerator/i;
+
+/** The control plane, a node that is being taken away, or special hardware for a pod that asks for none. */
+export function isNotMeantFor(pod: Pod, taint: Taint, { allocatable }: NodeInfo): boolean {
+  const { id } = sortOfTaint(taint);
+  if (id !== 'taint') return id === 'controlPlane' || id === 'leaving';
+  const hasSome = (amounts: NodeInfo['allocatable']) =>
+    Object.entries(amounts).some(
+      ([name, amount]) => amount > 0 && (name === taint.key || HARDWARE.test(name)),
+    );
+  if (!hasSome(allocatable) && !HARDWARE.test(`${taint.key}=${taint.value}`)) return false;
+  const wishes = JSON.stringify([pod.spec.nodeSelector, pod.spec.affinity?.nodeAffinity]);
+  return !hasSome(requestsOf(pod).requests) && !HARDWARE.test(wishes);
+}
+
+function tolerate({ pod, node, info }: Refused): Change | null {
   const taint = untolerated(pod, node);
   if (taint === undefined) return null;
   const { key, value = '', effect } = taint;
-  const { id } = recognise(`node(s) had untolerated taint {${key}: }`);
+  const { id } = sortOfTaint(taint);
   // A pod that tolerates a dead node is placed there, and never runs.
   if (id === 'unwell')
     return change('recover', { taint: shortKey(key) }, untainted(node, key), {
@@ -102,7 +128,10 @@ function tolerate({ pod, node }: Refused): Change | null {
   const toleration = value === '' ? { key, operator: 'Exists', effect } : { key, value, effect };
   const edit = editOf(pod, ['spec', 'tolerations', pod.spec.tolerations?.length ?? 0], toleration);
   const named = shortKey(value === '' ? key : `${key}=${value}`);
-  return change('tolerate', { taint: named }, [edit], { isLastResort: id !== 'taint' });
+  return change('tolerate', { taint: named }, [edit], {
+    isLastResort: id !== 'taint' || isNotMeantFor(pod, taint, info),
+    amount: id === 'taint' ? 1 : 2,
+  });
 }
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -166,17 +195,17 @@ function accept(refused: Refused): Change | null {
   // An empty term is met by no node, and a term that every node meets makes its alternatives idle.
   return change(
     'unselect',
-    { label: printed(rule) },
+    { label: printRule(rule) },
     [editOf(pod, isAlone ? required : path)],
     resort(rule.key),
   );
 }
 
-function printed({ key, operator, values = [] }: Requirement): string {
+export function printRule({ key, operator, values = [] }: Requirement): string {
   return `${shortKey(key)} ${operator} ${values.join(', ')}`.trim();
 }
 
-function containersOf({ spec }: Pod) {
+export function containersOf({ spec }: Pod) {
   return (['containers', 'initContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).map((container, i) => ({ container, path: ['spec', list, i] })),
   );

@@ -1,6 +1,7 @@
 import { keyOf } from '../../../kube/api';
 import type { Values } from '../../explanation';
 import { printAmount } from '../refusalWords';
+import type { Cause } from './causes';
 import type { Diagnosis, Gap } from './diagnosis';
 import { type Between, type FailedLine, type LineFragment, recognise } from './failedLine';
 import { type Hurdle, meaningOf, REASONS } from './knownReasons';
@@ -17,8 +18,10 @@ export const SHORT_DUMP = 'kubectl get nodes,pods -A -o yaml';
 export const FULL_DUMP = 'kubectl get nodes,pods,ns,pvc,pv,sc,csinodes,pdb,pc,rs,svc -A -o json';
 const DUMPABLE: readonly Gap[] = ['volumes', 'attach', 'namespaces', 'pods', 'budgets', 'owners'];
 
-export function wantsFullDump({ gaps, state }: Diagnosis): boolean {
-  return state === 'noNodes' || gaps.some((gap) => DUMPABLE.includes(gap));
+export function wantsFullDump({ gaps, state, isFullDump }: Diagnosis): boolean {
+  // A cluster may have no budgets, owners or CSINodes; these it cannot lack.
+  const lacking: readonly Gap[] = isFullDump ? ['volumes', 'pods'] : DUMPABLE;
+  return state === 'noNodes' || gaps.some((gap) => lacking.includes(gap));
 }
 
 export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: Lang): Headline {
@@ -36,13 +39,23 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
   if (state === 'fits') {
     if (wanted !== null && replicas?.next && replicas.count < wanted)
       return [words.fits(v), words.only(replicas.count, wanted)];
+    if (found.isUnseen) return [words.fits(v), words.notYet];
+    if (found.gaps.includes('configuration')) return [words.fits(v), words.byDefault];
     if (!found.isCertain) return [words.fits(v), words.unchecked];
     return [
       words.fits(v),
       found.recorded ? words.byNow : node === '' ? words.tied(review.tied.length) : words.goes(v),
     ];
   }
+  if (state === 'refused') {
+    const reason = recognise(detail);
+    return words.states.refused({
+      ...v,
+      detail: reason.id === 'unknown' ? '' : meaningOf(reason, lang).title,
+    });
+  }
   if (state !== 'unschedulable') return words.states[state](v);
+  if (found.cause) return [words.none(v), words.causes[found.cause.type](found.cause.values)[0]];
   const best = found.remedies[0]?.[0];
   if (review.refused !== null)
     return [
@@ -52,13 +65,43 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
   if (best === undefined) return [words.none(v), ''];
   if (best.stuck !== null) return [words.none(v), words.hopeless];
   const [first, second] = best.changes;
+  const refusals = review.nodes.find(({ name }) => name === best.node)?.refusals ?? [];
+  const titleOf = (reason = '') => meaningOf(recognise(reason), lang).title;
+  // To run without its data is never the headline.
+  if (best.changes.some(({ type }) => type === 'volume'))
+    return [
+      words.none(v),
+      `${titleOf(refusals.find(({ plugin }) => plugin.includes('Volume'))?.reasons[0])}.`,
+    ];
   if (second !== undefined) return [words.none(v), words.several(best.node, best.changes.length)];
-  return [
-    words.none(v),
-    first?.type === 'less'
-      ? words.missing(best.node, printed(first))
-      : words.one(best.node, sayRemedy(best, lang)),
-  ];
+  if (first?.type === 'less') return [words.none(v), words.missing(best.node, printed(first))];
+  const change = words.one(best.node, sayRemedy(best, lang));
+  const namesCause = first && ['uncordon', 'tolerate', 'recover', 'label'].includes(first.type);
+  return [words.none(v), namesCause ? change : `${titleOf(refusals[0]?.reasons[0])}. ${change}`];
+}
+
+/** What to do before any change for a single node; null = those changes say it all. */
+export function sayFirstStep({ cause, isUnseen, state }: Diagnosis, lang: Lang) {
+  const words = answerTexts[lang];
+  if (isUnseen && (state === 'unseen' || state === 'fits')) {
+    const lines = [
+      'kubectl get pods -n kube-system -l component=kube-scheduler',
+      'kubectl get lease -n kube-system kube-scheduler -o yaml',
+    ];
+    return {
+      title: words.checkScheduler,
+      about: state === 'fits' ? `${words.mayBeNew} ${words.lease}` : words.lease,
+      lines,
+    };
+  }
+  if (cause === null) return null;
+  const [, title, about = ''] = words.causes[cause.type](cause.values);
+  return title === undefined ? null : { title, about, lines: cause.lines };
+}
+
+/** Not against the scheduler's own word, nor while no scheduler would place them. */
+export function countsReplicas({ review, state }: Diagnosis): boolean {
+  return review.nodes.length > 0 && state !== 'refused' && state !== 'unseen';
 }
 
 function printed({ values }: Change): Values {
@@ -107,12 +150,18 @@ export function sayReplicas({ count, next, mended }: Replicas, lang: Lang): stri
 }
 
 /** What else belongs to the answer. */
-export function sayNotes({ review, state, gaps }: Diagnosis, lang: Lang): string[] {
+export function sayNotes(
+  { review, state, gaps, cause, isUnseen }: Diagnosis,
+  lang: Lang,
+): string[] {
   const words = answerTexts[lang];
   const { refused, preemption } = review;
   return [
     ...(state === 'starting' ? [words.kubelet] : []),
-    ...(refused ? [meaningOf(recognise(refused.reasons.join(', ')), lang).advice] : []),
+    ...(isUnseen && state !== 'fits' && state !== 'unseen'
+      ? [`${words.mayBeNew} ${words.lease}`]
+      : []),
+    ...(refused && !cause ? [meaningOf(recognise(refused.reasons.join(', ')), lang).advice] : []),
     ...(preemption
       ? [words.victims(preemption.node, preemption.victims.map(keyOf).join(', '))]
       : []),
@@ -211,6 +260,12 @@ function lower(text: string): string {
 const counted = (count: unknown, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 type Pairs<K extends string> = Record<K, (v: Values) => Headline>;
 const states = (table: Pairs<Exclude<Diagnosis['state'], 'fits' | 'unschedulable'>>) => table;
+const causes = (
+  table: Record<
+    Cause['type'],
+    (v: Values) => readonly [headline: string, step?: string, about?: string]
+  >,
+) => table;
 const changes = (table: Pairs<Change['type']>) => table;
 
 // biome-ignore format: a table, one line for each sentence
@@ -226,9 +281,29 @@ const en = {
   byNow: 'What refused it earlier is not in this dump.',
   unchecked: 'But not everything could be checked.',
   only: (count: number, wanted: number) => `Only ${count} of its ${wanted} replicas would.`,
+  notYet: 'But no scheduler has looked at it yet.',
+  byDefault: 'Judged with the default profile, not with yours.',
+  checkScheduler: 'check kube-scheduler and its lease',
+  mayBeNew: 'The pod has no condition PodScheduled; the dump does not show for how long.',
+  lease: 'A scheduler that works answers a new pod within seconds, and keeps the renewTime of its lease fresh.',
+  causes: causes({
+    noClaim: (v) => [`The claim “${v.claim}” does not exist.`, `create the claim “${v.claim}”`, `It must be in the namespace ${v.namespace}; choose its size and class. Or correct claimName in the pod.`],
+    noClass: (v) => [`The storage class “${v.class}” does not exist${v.others ? ` (there is: ${v.others})` : ''}.`, `give the claim “${v.claim}” a class that exists`, `A claim's class cannot be changed: make the claim anew. Or create the class “${v.class}”.`],
+    unbound: (v) => [`The claim “${v.claim}” has no volume yet.`, `see why the claim “${v.claim}” is not bound`, 'No node is at fault. Its events say what it waits for.'],
+    noVolume: (v) => [`No PersistentVolume exists for the claim “${v.claim}”.`, 'create a PersistentVolume', `The dump has none of the class “${v.class}”, which makes none by itself. The claim needs ${v.size}, on a node that takes the pod.`],
+    unfit: (v) => [`No PersistentVolume is free and right for the claim “${v.claim}”.`, 'create or free a PersistentVolume', `The class “${v.class}” makes none by itself. The claim needs ${v.size}, on a node that takes the pod.`],
+    excluded: () => ["The scheduler's profile excludes these nodes (addedAffinity)."],
+    unoffered: (v) => [`No node offers ${v.resource}.`, `add a node with ${v.resource}`, 'If one has the hardware, look at its device plugin, and at the spelling.'],
+    tooLarge: (v) => [`It is larger than any node: ${v.request} ${v.resource}, where the largest has ${v.most}.`],
+    unit: (v) => [`${v.request} CPU is larger than any node; did you mean ${v.meant}?`, `write ${v.meant}`, `Without m the number counts whole cores. The largest node has ${v.most}.`],
+    nobody: (v) => [`No running pod${v.namespace ? ` in ${v.namespace}` : ''} has the label ${v.label}, which it seeks.`, `start a pod with ${v.label} first`, v.namespace ? 'Another namespace has one. It counts if the podAffinity names that namespace.' : 'Or correct the label in its podAffinity.'],
+    closed: (v) => [`${v.count === 1 ? 'The only node it accepts is' : `The ${v.count} nodes it accepts are`} out of service: ${v.nodes}.`],
+  }),
   states: states({
+    refused: (v) => [`${v.pod} was refused for what cannot be checked here.`, v.detail ? `${v.detail}.` : 'Its own condition says why.'],
+    unseen: (v) => [`No scheduler has looked at ${v.pod}.`, 'Check kube-scheduler and its lease.'],
     preempts: (v) => [`${v.pod} fits on no node as it is.`, `It would evict ${counted(v.victims, 'pod')} from ${v.node}.`],
-    nominated: (v) => [`${v.node} is kept for ${v.pod}.`, 'It waits for others to leave.'],
+    nominated: (v) => [`${v.node} is kept for ${v.pod}.`, v.detail ? `It waits for ${v.detail} to finish terminating.` : 'It waits for others to leave.'],
     gated: (v) => [`${v.pod} is not tried at all.`, `It is held by the gate ${v.detail}.`],
     noScheduler: (v) => [`${v.pod} waits for ${v.detail}.`, 'Nothing here shows that such a scheduler runs.'],
     otherScheduler: (v) => [`${v.pod} waits for ${v.detail}.`, 'That scheduler is at work, by rules of its own.'],
@@ -256,7 +331,7 @@ const en = {
     near: (v) => ['only prefer to be near', `No pod that it seeks has this node's ${v.key}.`],
     apart: (v) => ['only prefer to be apart', `A pod that it avoids has this node's ${v.key}.${v.others ? ` The rule must also go from ${counted(v.others, 'running pod')}.` : ''}${v.older ? ' This is a rollout: with maxUnavailable: 1 an old pod leaves first, and the rule can stay.' : ''}`],
     theirs: (v) => [`soften the rule of ${v.pod}`, `It avoids this pod. The rule stands in ${counted(v.others, 'running pod')}, to be made anew.`],
-    volume: (v) => [`run without the volume ${v.claim}`, 'It cannot be had on this node: the pod would start without its data.'],
+    volume: (v) => [`run without the volume ${v.claim}`, 'A last resort: an emptyDir starts empty, and its data goes with the pod.'],
   }),
   stuck: (plugin: string) => `no change found for ${plugin}`,
   replicas: (count: number): string => (count === 0 ? 'No replica fits as it is.' : `${counted(count, 'replica')} would fit, this one included.`),
@@ -278,6 +353,7 @@ const en = {
     devices: 'Not checked: its resourceClaims. Devices are not modelled.',
     admission: 'Not checked: what its PriorityClass or RuntimeClass adds when it is created.',
     pods: 'The dump has pods of one namespace at most. Without -A, nodes look emptier than they are.',
+    configuration: 'Judged with the default profile: the KubeSchedulerConfiguration was dropped.',
     broken: 'What could not be read is not counted.',
     rules: "These are the default scheduler's verdicts. Add a KubeSchedulerConfiguration for others.",
     budgets: 'The dump has no disruption budgets; with them other pods might be evicted.',
@@ -319,9 +395,29 @@ const ko: typeof en = {
   byNow: '전에 거절된 원인은 이 덤프에 없어요.',
   unchecked: '다만 확인하지 못한 것이 있어요.',
   only: (count, wanted) => `레플리카 ${wanted}개 중 ${count}개만 들어가요.`,
+  notYet: '다만 아직 어떤 스케줄러도 이 파드를 보지 않았어요.',
+  byDefault: '넣은 설정이 아니라 기본 프로파일로 판정했어요.',
+  checkScheduler: 'kube-scheduler와 리스 확인하기',
+  mayBeNew: '파드에 PodScheduled 컨디션이 없어요. 얼마나 기다렸는지는 덤프로 알 수 없어요.',
+  lease: '정상인 스케줄러는 새 파드에 몇 초 안에 답하고, 리스의 renewTime을 계속 갱신해요.',
+  causes: {
+    noClaim: (v) => [`${v.claim} 클레임이 없어요.`, `${v.claim} 클레임 만들기`, `크기와 클래스를 정해 ${v.namespace} 네임스페이스에 만드세요. 또는 파드의 claimName을 고치세요.`],
+    noClass: (v) => [`${v.class} 스토리지 클래스가 없어요${v.others ? `(있는 것: ${v.others})` : ''}.`, `${v.claim} 클레임의 클래스 바로잡기`, `클레임의 클래스는 바꿀 수 없으니 클레임을 새로 만드세요. 또는 ${v.class} 클래스를 만드세요.`],
+    unbound: (v) => [`${v.claim} 클레임에 아직 볼륨이 없어요.`, `${v.claim} 클레임이 바인딩되지 않는 이유 보기`, '노드 탓이 아니에요. 무엇을 기다리는지는 클레임의 이벤트에 있어요.'],
+    noVolume: (v) => [`${v.claim} 클레임이 쓸 PersistentVolume이 없어요.`, 'PersistentVolume 만들기', `${v.class} 클래스는 볼륨을 스스로 만들지 않고, 덤프에도 없어요. 파드를 받는 노드에 ${v.size} 볼륨이 필요해요.`],
+    unfit: (v) => [`${v.claim} 클레임에 맞는 빈 PersistentVolume이 없어요.`, 'PersistentVolume 만들거나 비우기', `${v.class} 클래스는 볼륨을 스스로 만들지 않아요. 파드를 받는 노드에 ${v.size} 볼륨이 필요해요.`],
+    excluded: () => ['스케줄러 프로파일이 이 노드들을 제외해요(addedAffinity).'],
+    unoffered: (v) => [`${v.resource} 자원을 가진 노드가 없어요.`, `${v.resource} 자원이 있는 노드 추가하기`, '하드웨어가 있다면 장치 플러그인과 철자를 확인하세요.'],
+    tooLarge: (v) => [`어느 노드보다도 커요: ${v.resource} 요청 ${v.request}, 가장 큰 노드 ${v.most}.`],
+    unit: (v) => [`CPU ${v.request}개는 어느 노드보다도 커요. ${v.meant} 아닌가요?`, `${v.meant}으로 고치기`, `m이 없으면 코어 수예요. 가장 큰 노드의 CPU: ${v.most}.`],
+    nobody: (v) => [`${v.namespace ? `${v.namespace}에서 ` : ''}실행 중인 파드에 ${v.label} 레이블이 없어요.`, `${v.label} 파드 먼저 띄우기`, v.namespace ? '다른 네임스페이스에는 있어요. podAffinity에 그 네임스페이스를 적어야 해요.' : '또는 podAffinity의 레이블을 고치세요.'],
+    closed: (v) => [`조건에 맞는 노드 ${v.count}개를 지금 쓸 수 없어요: ${v.nodes}.`],
+  },
   states: {
+    refused: (v) => [`${v.pod} 파드는 여기서 확인할 수 없는 이유로 거절됐어요.`, v.detail ? `${v.detail}.` : '이유는 파드의 컨디션에 있어요.'],
+    unseen: (v) => [`어떤 스케줄러도 ${v.pod} 파드를 보지 않았어요.`, 'kube-scheduler와 리스를 확인하세요.'],
     preempts: (v) => [`${v.pod} 파드는 지금 맞는 노드가 없어요.`, `${v.node}에서 파드 ${v.victims}개를 축출할 거예요.`],
-    nominated: (v) => [`${v.pod} 파드는 ${v.node} 노드를 지명받았어요.`, '다른 파드가 떠나기를 기다려요.'],
+    nominated: (v) => [`${v.pod} 파드는 ${v.node} 노드를 지명받았어요.`, v.detail ? `종료 중인 ${v.detail} 파드가 끝나기를 기다려요.` : '다른 파드가 떠나기를 기다려요.'],
     gated: (v) => [`${v.pod} 파드는 시도조차 되지 않아요.`, `${v.detail} 게이트에 막혀 있어요.`],
     noScheduler: (v) => [`${v.pod} 파드는 ${v.detail} 스케줄러를 기다려요.`, '그 스케줄러가 동작한 흔적이 없어요.'],
     otherScheduler: (v) => [`${v.pod} 파드는 ${v.detail} 스케줄러를 기다려요.`, '그 스케줄러는 자기 규칙대로 동작 중이에요.'],
@@ -349,7 +445,7 @@ const ko: typeof en = {
     near: (v) => ['어피니티를 선호 조건으로 바꾸기', `같은 ${v.key}에 함께할 파드가 없어요.`],
     apart: (v) => ['안티어피니티를 선호 조건으로 바꾸기', `같은 ${v.key}에 피하는 파드가 있어요.${v.others ? ` 실행 중인 파드 ${v.others}개의 규칙도 바꿔야 해요.` : ''}${v.older ? ' 롤아웃 중이니 maxUnavailable: 1로 이전 파드를 먼저 내보내면 규칙을 그대로 둘 수 있어요.' : ''}`],
     theirs: (v) => [`${v.pod}의 규칙 완화하기`, `그 파드가 이 파드를 피해요. 규칙을 가진 파드 ${v.others}개를 새로 만들어야 해요.`],
-    volume: (v) => [`${v.claim} 볼륨 없이 실행하기`, '이 노드에서는 쓸 수 없어서 데이터 없이 시작하게 돼요.'],
+    volume: (v) => [`${v.claim} 볼륨 없이 실행하기`, '마지막 수단이에요. emptyDir은 빈 채로 시작하고, 데이터는 파드와 함께 사라져요.'],
   },
   stuck: (plugin) => `${plugin}에 맞는 변경을 찾지 못함`,
   replicas: (count) => (count === 0 ? '이대로는 레플리카가 하나도 들어가지 않아요.' : `이 파드를 포함해 레플리카 ${count}개가 들어가요.`),
@@ -371,6 +467,7 @@ const ko: typeof en = {
     devices: '확인하지 못함: resourceClaims. 장치는 모형에 없어요.',
     admission: '확인하지 못함: 생성할 때 PriorityClass나 RuntimeClass가 더하는 값.',
     pods: '덤프의 파드가 많아야 한 네임스페이스 것이에요. -A가 없으면 노드가 실제보다 비어 보여요.',
+    configuration: 'KubeSchedulerConfiguration을 쓸 수 없어서 기본 프로파일로 판정했어요.',
     broken: '읽지 못한 부분은 계산에 넣지 않았어요.',
     rules: '기본 스케줄러의 판정이에요. 다른 규칙은 KubeSchedulerConfiguration을 함께 넣으세요.',
     budgets: '덤프에 PodDisruptionBudget이 없어요. 있다면 다른 파드가 축출될 수 있어요.',

@@ -62,7 +62,7 @@ export function* remediesFor(search: Search, { nodes }: Review): Work<readonly R
 /** Fewest changes, then those to the pod before those to the cluster, then the smaller amount; last resorts last. */
 const SIZES: readonly ((remedy: Remedy) => number)[] = [
   ({ stuck }) => Number(stuck !== null),
-  ({ changes }) => Number(changes.some(({ isLastResort }) => isLastResort)),
+  ({ changes }) => changes.filter(({ isLastResort }) => isLastResort).length,
   ({ changes }) => changes.length,
   ({ changes }) => changes.filter(({ of }) => of === 'cluster').length,
   ({ changes }) => changes.reduce((sum, { amount }) => sum + amount, 0),
@@ -228,6 +228,8 @@ export function* replicasOf(
   const replicas = yield* copies(search, review.tied[0]);
   const best = remedies[0]?.[0];
   if (replicas.count > 0 || best === undefined || best.stuck !== null) return replicas;
+  // Replicas without their data are not what was asked for.
+  if (best.changes.some(({ type }) => type === 'volume')) return replicas;
   const trial = new Trial(search, cacheOf(search.snapshot)).after(
     best.changes.flatMap(({ edits }) => edits),
   );

@@ -1,0 +1,132 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { explain } from '../../../src/cli/explain';
+import { listPods } from '../../../src/components/scheduler/pending/diagnosis';
+import { dumpOf, node, pod } from './dumps';
+
+function told(objects: readonly object[], more = '') {
+  const said = { out: '', err: '' };
+  const hear = (to: keyof typeof said) => (text: string) => {
+    said[to] += text;
+  };
+  const input = () => `${JSON.stringify([...nodes, ...objects])}\n${more}`;
+  const status = explain(['web', '--cluster', '-'], { out: hear('out'), err: hear('err'), input });
+  return { ...said, status, headline: said.out.split('\n')[0] };
+}
+
+const GPU = 'nvidia.com/gpu';
+const tainted = (key: string) => ({ taints: [{ key, effect: 'NoSchedule' }] });
+const nodes = [
+  node('w1'),
+  { ...node('gpu', tainted(GPU)), status: { capacity: { cpu: 4, [GPU]: 1 } } },
+  node('shut', { unschedulable: true }, { zone: 'c' }),
+  node('dead', tainted('node.kubernetes.io/unreachable'), { zone: 'c' }),
+];
+const at = (second: number) => `2025-01-01T00:00:${second}Z`;
+const dumped = (kind: string, name: string, rest = {}, metadata = {}) => ({
+  ...rest,
+  kind,
+  metadata: { name, uid: name, creationTimestamp: at(10), ...metadata },
+});
+const local = dumped('StorageClass', 'local', {
+  provisioner: 'kubernetes.io/no-provisioner',
+  volumeBindingMode: 'WaitForFirstConsumer',
+});
+const claim = (storageClassName: string, metadata = {}) =>
+  dumped(
+    'PersistentVolumeClaim',
+    'data',
+    { spec: { storageClassName, resources: { requests: { storage: '1Gi' } } } },
+    metadata,
+  );
+const bound = dumped('PersistentVolumeClaim', 'other', { status: { phase: 'Bound' } });
+const mounts = { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }] };
+const user = pod('web', '1', mounts);
+const heard = (reason: string) =>
+  pod('web', '1', mounts, {
+    conditions: [
+      { type: 'PodScheduled', status: 'False', message: `0/4 nodes are available: ${reason}.` },
+    ],
+  });
+const fresh = (spec = {}) => dumped('Pod', 'web', pod('web', '1', spec, { phase: 'Pending' }));
+const later = dumped('Namespace', 'later', {}, { creationTimestamp: at(40) });
+const leaving = dumped(
+  'Pod',
+  'old',
+  pod('old', '', {
+    nodeName: 'w1',
+    containers: [{ name: 'c', resources: { requests: { cpu: 4 } } }],
+  }),
+  { deletionTimestamp: at(59) },
+);
+const rule = (sort: string, app: string) => ({
+  affinity: {
+    [sort]: {
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app } } },
+      ],
+    },
+  },
+});
+const port = { containers: [{ name: 'c', ports: [{ containerPort: 80, hostPort: 80 }] }] };
+const running = pod('r', '', { ...port, nodeName: 'w1' });
+const learner = pod('web', '', {
+  containers: [{ name: 'c', resources: { limits: { [GPU]: 1 } } }],
+});
+const zoned = pod('web', '1', { nodeSelector: { zone: 'c' } });
+
+// biome-ignore format: a table
+test.each([
+  ['No PersistentVolume exists for the claim “data”', 1, [user, claim('local'), local]],
+  ['not everything could be checked', 3, [user, claim('local'), local, bound]],
+  ['class “typo” does not exist (there is: local)', 1, [user, claim('typo'), local]],
+  ['claim “data” has no volume yet', 1, [heard('pod has unbound immediate PersistentVolumeClaims'), claim('typo')]],
+  ['claim “data” does not exist', 1, [heard('persistentvolumeclaim "data" not found')]],
+  ['cannot be checked here. No volume for its claim', 1, [heard("1 node(s) didn't find available persistent volumes to bind")]],
+  ['Its own condition says why', 1, [heard('4 too hot')]],
+  ['web fits', 3, [heard('4 Insufficient cpu')]],
+  ['No scheduler has looked at web', 1, [fresh(), later]],
+  ['But no scheduler has looked at it yet', 3, [fresh(), leaving, node('w2')]],
+  ['It would go to w1', 0, [pod('web', '1'), later]],
+  ['It would go to w1', 0, [fresh(mounts), later, { ...local, provisioner: 'csi' }, claim('local', { annotations: { 'volume.kubernetes.io/selected-node': 'w1' } })]],
+  ['Its host port is taken. For w1', 1, [pod('web', '', port), running]],
+  ['A pod it avoids is there. For w1', 1, [pod('web', '1', rule('podAntiAffinity', 'web')), running]],
+  ['For gpu, tolerate', 1, [learner]],
+  ['The 2 nodes it accepts are out of service', 1, [zoned]],
+  ['did you mean 500m?', 1, [pod('web', '500')]],
+  ['8 CPU, where the largest has 4', 1, [pod('web', '8')]],
+  ['No running pod has the label app=x', 1, [pod('web', '1', rule('podAffinity', 'x')), running]],
+  ['waits for old to', 1, [pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' }), leaving]],
+])('the headline says: %s (%#)', (words, status, objects) => {
+  expect(told(objects)).toMatchObject({ headline: expect.stringContaining(words), status, err: '' });
+});
+
+test('the claim comes before emptyDir, which is warned of and counts no replicas', () => {
+  expect(told([user, bound]).out).toMatch(
+    /create the claim “data”.*data goes with the pod.*\+ +emptyDir.*No replica fits as it is\./s,
+  );
+});
+
+test('the list gives the reason of the nearest node', () => {
+  const reasons = [learner, zoned].map((one) => listPods(dumpOf([...nodes, one]))[0]?.reason?.id);
+  expect(reasons).toEqual(['taints', 'unwell']);
+});
+
+const written = readFileSync(new URL('writtenConfig.yaml', import.meta.url), 'utf8');
+
+test("the real scheduler's own configuration is read and followed", () => {
+  expect(told([pod('web', '1')], written)).toMatchObject({
+    err: '',
+    headline: expect.stringContaining('profile excludes these nodes'),
+  });
+});
+
+test.each([
+  ['io/v1', 'io/v1beta2', /registered for version.*would not start/],
+  ['scoringStrategy', 'scoring', /unknown field ".*args.scoring".*would not start/],
+  ['profiles', 'profile', /unknown field "profile"/],
+])('a configuration with %s as %s is dropped aloud', (right, wrong, fault) => {
+  const { err, headline } = told([pod('web', '1')], written.replace(right, wrong));
+  expect(err).toMatch(fault);
+  expect(headline).toContain('Judged with the default profile');
+});
