@@ -110,6 +110,8 @@ test('the claim comes before emptyDir, which is warned of and counts no replicas
 test('the list gives the reason of the nearest node', () => {
   const reasons = [learner, zoned].map((one) => listPods(dumpOf([...nodes, one]))[0]?.reason?.id);
   expect(reasons).toEqual(['taints', 'unwell']);
+  const heir = pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' });
+  expect(listPods(dumpOf([...nodes, heir, leaving]))[0]?.state).toBe('nominated');
 });
 
 const written = readFileSync(new URL('writtenConfig.yaml', import.meta.url), 'utf8');

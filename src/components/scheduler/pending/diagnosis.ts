@@ -452,6 +452,8 @@ export function listPods(dump: Dump): readonly Listed[] {
       if (reason) return { ...line, state: 'refused', reason };
       return { ...line, state: checkable(dump, pod) === pod ? 'fits' : null };
     }
+    if (pod.status.nominatedNodeName && examine(dump, pod, search).state === 'nominated')
+      return { ...line, state: 'nominated' };
     const reason = refused ? recognise(refused.reasons.join(', ')) : nearestReason(search);
     return { ...line, state: 'unschedulable', reason };
   });
