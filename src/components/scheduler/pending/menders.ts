@@ -13,6 +13,7 @@ import type {
 } from '../../../kube/types';
 import type { Values } from '../../explanation';
 import { printAmount, shortKey } from '../refusalWords';
+import type { ByPlugin } from '../schedulerConfig';
 import { priorityOf, withoutPod } from '../sim/nodeCache';
 import { UNSCHEDULABLE } from '../sim/plugins/nodeUnschedulable';
 import { untolerated } from '../sim/plugins/taintToleration';
@@ -57,7 +58,7 @@ export interface Refused {
 }
 
 /** null = nothing in the pod or the cluster would do: the scheduler's configuration refuses it. */
-export const MENDERS: Readonly<Record<string, (refused: Refused) => Change | null>> = {
+export const MENDERS: ByPlugin<'filter', ((refused: Refused) => Change | null) | null> = {
   NodeUnschedulable: uncordon,
   TaintToleration: tolerate,
   NodeAffinity: (refused) => (refused.prefersLabel ? label(refused) : null) ?? accept(refused),
@@ -70,6 +71,9 @@ export const MENDERS: Readonly<Record<string, (refused: Refused) => Change | nul
   VolumeZone: giveUpVolume,
   PodTopologySpread: spreadLess,
   InterPodAffinity: soften,
+  // These refuse no pod that waits.
+  NodeName: null,
+  DynamicResources: null,
 };
 
 function change(

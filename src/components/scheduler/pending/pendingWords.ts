@@ -1,7 +1,7 @@
 import { keyOf } from '../../../kube/api';
 import type { Values } from '../../explanation';
 import { printAmount } from '../refusalWords';
-import type { Cause } from './causes';
+import type { Cause } from './commonCause';
 import type { Diagnosis, Gap } from './diagnosis';
 import { type Between, type FailedLine, type LineFragment, recognise } from './failedLine';
 import { type Hurdle, meaningOf, REASONS } from './knownReasons';
