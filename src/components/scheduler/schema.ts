@@ -38,7 +38,7 @@ const shape = v.pipe(
   v.minLength(1, 'at least one point must be specified'),
   v.check(
     (points) => points.every((one, i) => one.utilization > (points[i - 1]?.utilization ?? -1)),
-    'utilization values must be sorted in increasing order',
+    'values must be sorted in increasing order',
   ),
 );
 
@@ -144,6 +144,8 @@ const pluginConfig = v.variant('name', [
     ),
   ),
   argsFor('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
+  // Without claims of devices its filter takes no time; kube-scheduler writes this into every configuration.
+  argsFor('DynamicResources', { filterTimeout: v.optional(v.string()) }),
   argsFor(EXPRESSION, { expression }),
 ]);
 
