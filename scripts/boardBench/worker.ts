@@ -1,8 +1,8 @@
 import { boardOf } from '../../src/components/scheduler/board';
-import { comparisonOf, floorOf, treeOf } from '../../src/components/scheduler/nodeViews';
+import { matrixOf, ZONE } from '../../src/components/scheduler/matrixView';
+import { packingOf, profilesOf, topologyOf } from '../../src/components/scheduler/nodeViews';
 import { scheduler as part } from '../../src/components/scheduler/part';
 import { reviewOf } from '../../src/components/scheduler/review';
-import { sheetOf, ZONE } from '../../src/components/scheduler/sheet';
 import {
   NO_NODES,
   placePod,
@@ -108,17 +108,17 @@ const ANSWERS: Readonly<Record<string, (ask: never) => unknown>> = {
       attempts: [{ event, at: event * 100_000 }],
     };
   },
-  schedulingSheet() {
+  schedulingMatrix() {
     const { scheduler, pod, snapshot } = present();
     return {
-      ...sheetOf(reviewOf(profileFor(scheduler, pod), pod, snapshot)),
+      ...matrixOf(reviewOf(profileFor(scheduler, pod), pod, snapshot)),
       was: null,
       isTried: true,
     };
   },
-  schedulingFloor: () => floorOf(present()),
-  schedulingTree: (ask) => treeOf(present(), ask),
-  schedulingComparison: () => comparisonOf(present(), [], []),
+  schedulingPacking: () => packingOf(present()),
+  schedulingTopology: (ask) => topologyOf(present(), ask),
+  schedulingProfiles: () => profilesOf(present(), [], []),
 };
 
 addEventListener('message', ({ data }: MessageEvent<{ name: string; ask: never }>) => {

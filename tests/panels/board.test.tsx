@@ -2,7 +2,13 @@ import fc from 'fast-check';
 import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { type Case, comparisonOf, floorOf, treeOf } from '../../src/components/scheduler/nodeViews';
+import { itemAt, matrixOf, type Shelf, verdictOf } from '../../src/components/scheduler/matrixView';
+import {
+  type Case,
+  packingOf,
+  profilesOf,
+  topologyOf,
+} from '../../src/components/scheduler/nodeViews';
 import { demandsOf } from '../../src/components/scheduler/page/board/Demands';
 import { FailedMessage, useLink } from '../../src/components/scheduler/page/board/FailedMessage';
 import { Matrix, sayCell } from '../../src/components/scheduler/page/board/Matrix';
@@ -12,7 +18,6 @@ import { QueueStrip } from '../../src/components/scheduler/page/board/QueueStrip
 import { printAmount } from '../../src/components/scheduler/refusalWords';
 import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
 import { tuned } from '../../src/components/scheduler/schedulerConfig';
-import { itemAt, type Shelf, sheetOf, verdictOf } from '../../src/components/scheduler/sheet';
 import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
 import { profileOf } from '../../src/components/scheduler/sim/profile';
 import type { Review } from '../../src/components/scheduler/types';
@@ -105,17 +110,17 @@ describe('in random worlds', () => {
   test('solid crosses are the refusals that the scheduler heard, and every cell says why', () => {
     fc.assert(
       fc.property(cases, ({ pod, snapshot }) => {
-        const sheet = sheetOf(reviewOf(profile, pod, snapshot));
-        const cells = all(sheet.rows).flatMap((row) =>
-          sheet.filters.map(({ plugin }, at) => ({ row, plugin, at })),
+        const matrix = matrixOf(reviewOf(profile, pod, snapshot));
+        const cells = all(matrix.rows).flatMap((row) =>
+          matrix.filters.map(({ plugin }, at) => ({ row, plugin, at })),
         );
-        const crosses = cells.filter(({ row, at }) => verdictOf(sheet, row, at) === 'refused');
+        const crosses = cells.filter(({ row, at }) => verdictOf(matrix, row, at) === 'refused');
         const { refusals } = findFeasibleNodes(profile, pod, snapshot);
         expect(crosses.map(({ row, plugin }) => row.name + plugin).sort()).toEqual(
           refusals.map(({ node, plugin }) => node + plugin).sort(),
         );
         for (const lang of ['en', 'ko'] as const) {
-          const said = cells.map(({ row, at }) => sayCell({ sheet, row, lang }, at));
+          const said = cells.map(({ row, at }) => sayCell({ matrix, row, lang }, at));
           expect([...said, ...demandsOf(pod, lang).keys()].join('\n')).not.toMatch(
             /undefined|NaN|node\(s\)|^$/m,
           );
@@ -140,7 +145,9 @@ describe('in random worlds', () => {
           spec: { ...found.pod.spec, topologySpreadConstraints: [rule] },
         };
         let skew: number | null = null;
-        for (const one of all(treeOf({ ...found, pod }, { constraint: 0, toggled: [] }).branches))
+        for (const one of all(
+          topologyOf({ ...found, pod }, { constraint: 0, toggled: [] }).branches,
+        ))
           if (one.key === ZONE) skew = one.skew;
           else if (skew !== null)
             expect(one.refusals.some(({ plugin }) => plugin === 'PodTopologySpread')).toBe(
@@ -172,9 +179,9 @@ describe('in a run', () => {
   test('an attempt is compared with the one before', async () => {
     const { boardAt, player } = await run;
     const [before, event] = (await boardAt(8, pod)).attempts.map((one) => one.event);
-    const sheet = await player.query('schedulingSheet', { pod, event, before });
-    expect(sheet).toMatchObject({ node: 'node-a3', changes: { came: 0, went: 0, turned: 2 } });
-    expect(all(sheet?.rows)[0]).toMatchObject({ name: 'node-a3', turned: ['TaintToleration'] });
+    const matrix = await player.query('schedulingMatrix', { pod, event, before });
+    expect(matrix).toMatchObject({ node: 'node-a3', changes: { came: 0, went: 0, turned: 2 } });
+    expect(all(matrix?.rows)[0]).toMatchObject({ name: 'node-a3', turned: ['TaintToleration'] });
   });
 
   test('a pod that is being bound is in flight, not in the active queue', async () => {
@@ -194,7 +201,7 @@ describe('in a run', () => {
       (await player.query('schedulingTrial', {
         pod: 'default/mailer',
         profile: tuned({}, { expression, weights: { Expression: 9 } }),
-      })) ?? expect.fail('no sheet');
+      })) ?? expect.fail('no matrix');
     const last = all((await tried('0')).rows).findLast(({ score }) => score !== null)?.name;
     expect((await tried(`node.name == '${last}' ? 100 : 0`)).tied).toEqual([last]);
     const failed = await tried("node.labels.power == 'green' ? 100 : 0");
@@ -204,14 +211,16 @@ describe('in a run', () => {
   test('a pod that is carried is not in its own way, and sticks out where it lacks room', async () => {
     const { boardAt, player } = await run;
     await boardAt(8);
-    const floor = (await player.query('schedulingFloor', { pod })) ?? expect.fail('no floor');
-    const boxes = all(floor.boxes);
-    expect(boxes.find(({ name }) => name === floor.home)).toMatchObject({
+    const packing = (await player.query('schedulingPacking', { pod })) ?? expect.fail('no packing');
+    const boxes = all(packing.boxes);
+    expect(boxes.find(({ name }) => name === packing.home)).toMatchObject({
       tiles: [],
       refusals: [],
     });
     const over = boxes.filter((box) => {
-      const edges = marksOf(floor, planOf(floor, 800, 12), box, 0).map(({ x, width }) => x + width);
+      const edges = marksOf(packing, planOf(packing, 800, 12), box, 0).map(
+        ({ x, width }) => x + width,
+      );
       return Number(edges.at(-1)) > Number(edges[0]);
     });
     expect(over.map(({ name }) => name)).toEqual(['node-a1', 'node-a2', 'node-c1']);
@@ -246,8 +255,10 @@ describe('in a run', () => {
 
 test('for a pod that asks for no memory, tiles are as high as their node', () => {
   const db = podOf('db', '2', '1Gi', { nodeName: 'n1000' });
-  const floor = floorOf(caseOf(podOf('web', '1', '0'), [...nodesOf(1), db]));
-  const marks = all(floor.boxes).flatMap((box) => marksOf(floor, planOf(floor, 800, 12), box, 0));
+  const packing = packingOf(caseOf(podOf('web', '1', '0'), [...nodesOf(1), db]));
+  const marks = all(packing.boxes).flatMap((box) =>
+    marksOf(packing, planOf(packing, 800, 12), box, 0),
+  );
   expect(marks.map(({ y, height }) => [y, height])).toEqual(
     Array(3).fill([marks[0]?.y, marks[0]?.height]),
   );
@@ -258,7 +269,7 @@ test('two strategies take different nodes', () => {
     ...nodesOf(2),
     podOf('db', '2', '4Gi', { nodeName: 'n1000' }),
   ]);
-  expect(comparisonOf(found, [], []).sides).toMatchObject([
+  expect(profilesOf(found, [], []).sides).toMatchObject([
     { name: 'default-scheduler, LeastAllocated', tied: ['n1001'] },
     { name: 'default-scheduler, MostAllocated', tied: ['n1000'] },
   ]);
@@ -325,7 +336,7 @@ describe('among 600 nodes', () => {
 
   test('packing is a canvas, whose twin says what it shows', () => {
     const box = mount(
-      <Packing floor={floorOf(found)} lang="en" height={300} onChoose={() => {}} />,
+      <Packing packing={packingOf(found)} lang="en" height={300} onChoose={() => {}} />,
     );
     expect([...box.querySelectorAll('canvas, svg')].map(({ localName }) => localName)).toEqual([
       'canvas',

@@ -6,10 +6,10 @@ import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { runIndex } from '../noted';
-import { type Case, comparisonOf, floorOf, treeOf } from './nodeViews';
+import { type MatrixView, matrixOf } from './matrixView';
+import { type Case, packingOf, profilesOf, topologyOf } from './nodeViews';
 import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
 import { expressionOf, schedulerNameOf, type WrittenProfile } from './schedulerConfig';
-import { type Sheet, sheetOf } from './sheet';
 import { ALL_EVENTS } from './sim/framework';
 import { priorityOf } from './sim/nodeCache';
 import { fetchCel } from './sim/plugins/expression';
@@ -200,10 +200,10 @@ interface About {
 }
 
 /** `before`: the attempt that it is compared with; `was` is the pod as that one saw it. */
-export function sheet(
+export function matrix(
   moment: Moment,
   ask: About & { readonly before?: number | undefined },
-): (Sheet & { readonly was: Pod | null; readonly isTried: boolean }) | null {
+): (MatrixView & { readonly was: Pod | null; readonly isTried: boolean }) | null {
   const { history } = moment;
   const review =
     ask.event === undefined
@@ -214,7 +214,7 @@ export function sheet(
   const before = ask.before === undefined ? null : reviewAt(history, ask.before);
   return (
     review && {
-      ...sheetOf(review, before),
+      ...matrixOf(review, before),
       was: before?.pod ?? null,
       isTried: ask.event !== undefined,
     }
@@ -226,24 +226,22 @@ export async function trial(moment: Moment, ask: About & { readonly profile: Wri
   const found = onCase(moment, ask, (one) => one);
   if (found === null) return null;
   if (expressionOf(ask.profile) !== undefined) await fetchCel();
-  return sheetOf(
+  return matrixOf(
     reviewOf(profileOf(found.scheduler.release, ask.profile), found.pod, found.snapshot),
   );
 }
 
-export function floor(moment: Moment, ask: About) {
-  return onCase(moment, ask, floorOf);
+export function packing(moment: Moment, ask: About) {
+  return onCase(moment, ask, packingOf);
 }
 
-export function tree(moment: Moment, ask: About & Parameters<typeof treeOf>[1]) {
-  return onCase(moment, ask, (found) => treeOf(found, ask));
+export function topology(moment: Moment, ask: About & Parameters<typeof topologyOf>[1]) {
+  return onCase(moment, ask, (found) => topologyOf(found, ask));
 }
 
-export function comparison(moment: Moment, ask: About & { readonly sides: readonly string[] }) {
-  const profiles = inCharge(schedulersIn(moment.world)).flatMap(
-    (one) => one.configuration.profiles,
-  );
-  return onCase(moment, ask, (found) => comparisonOf(found, profiles, ask.sides));
+export function profiles(moment: Moment, ask: About & { readonly sides: readonly string[] }) {
+  const written = inCharge(schedulersIn(moment.world)).flatMap((one) => one.configuration.profiles);
+  return onCase(moment, ask, (found) => profilesOf(found, written, ask.sides));
 }
 
 /** null = there is no such pod, or no scheduler at all. */

@@ -51,11 +51,11 @@ export const answers = {
       return ends.length === 0 ? null : reviewAt(history, Math.max(...ends));
     },
     schedulingBoard: ofBoard(({ board }) => board),
-    schedulingSheet: ofBoard(({ sheet }) => sheet),
+    schedulingMatrix: ofBoard(({ matrix }) => matrix),
     schedulingTrial: ofBoard(({ trial }) => trial),
-    schedulingFloor: ofBoard(({ floor }) => floor),
-    schedulingTree: ofBoard(({ tree }) => tree),
-    schedulingComparison: ofBoard(({ comparison }) => comparison),
+    schedulingPacking: ofBoard(({ packing }) => packing),
+    schedulingTopology: ofBoard(({ topology }) => topology),
+    schedulingProfiles: ofBoard(({ profiles }) => profiles),
   },
   explain({ history, world, step }, selection) {
     const key = keyIn(selection);

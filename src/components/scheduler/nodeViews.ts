@@ -1,10 +1,10 @@
 import { keyOf } from '../../kube/api';
 import { milliValueOf, unitsOf } from '../../kube/quantity';
 import type { Pod } from '../../kube/types';
+import { longestOf, type Named, ranked, type Shelf, sharedBy, shelve, ZONE } from './matrixView';
 import { distinctRefusals } from './refusalWords';
 import { reviewOf } from './review';
 import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './schedulerConfig';
-import { longestOf, type Named, ranked, type Shelf, sharedBy, shelve, ZONE } from './sheet';
 import type { Spread } from './sim/framework';
 import { labelOf } from './sim/nodeCache';
 import { requestsOf } from './sim/podRequests';
@@ -26,7 +26,7 @@ export interface Case {
 export type Extent = readonly [cpu: number, memory: number];
 export type Tile = readonly [key: string, requests: Extent, limits: Extent];
 
-export interface Floor extends Named {
+export interface PackingView extends Named {
   readonly tile: Tile;
   readonly home: string;
   /** In the order of `names`. */
@@ -46,7 +46,7 @@ export interface Box {
   readonly refusals: readonly PluginRefusal[];
 }
 
-export function floorOf(found: Case): Floor {
+export function packingOf(found: Case): PackingView {
   const age = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
   const boxes = judged(found).map(
     ({ name, allocatable, pods, refusals }): Box => ({
@@ -100,7 +100,7 @@ function sumOf<T>(all: readonly T[], value: (one: T) => number): number {
 }
 
 /** Zones, racks and nodes, with the pods that one constraint counts in them; all pods where there is none. */
-export interface Tree {
+export interface TopologyView {
   readonly constraints: readonly Pick<Spread, 'topologyKey' | 'maxSkew' | 'isHard' | 'isDefault'>[];
   /** Which of them counts. */
   readonly shown: number;
@@ -137,10 +137,10 @@ const HOSTNAME = 'kubernetes.io/hostname';
 const UNFOLDED = 24;
 
 /** `toggled`: paths that are not folded as at first. */
-export function treeOf(
+export function topologyOf(
   found: Case,
   ask: { readonly constraint: number; readonly toggled: readonly string[] },
-): Tree {
+): TopologyView {
   const { scheduler, pod, snapshot, home } = found;
   const nodes = judged(found);
   const spreads = profileFor(scheduler, pod).flatMap(
@@ -226,7 +226,7 @@ function grouped(nodes: readonly Judged[], key: string): ReadonlyMap<string, rea
 }
 
 /** One pod and one snapshot under two profiles. */
-export interface Comparison {
+export interface ProfilesView {
   /** The pod's own profile, the others of the run, and its own with another strategy of NodeResourcesFit. */
   readonly choices: readonly string[];
   readonly sides: readonly {
@@ -244,11 +244,11 @@ export interface Comparison {
 }
 
 /** `wanted`: two of the choices; what is none of them stands for the first, or the second. */
-export function comparisonOf(
+export function profilesOf(
   { scheduler, pod, snapshot }: Case,
   profiles: readonly WrittenProfile[],
   wanted: readonly string[],
-): Comparison {
+): ProfilesView {
   const own =
     scheduler.configuration.profiles.find(
       (one) => schedulerNameOf(one) === schedulerNameOf(pod.spec),

@@ -12,9 +12,9 @@ import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import { onResize } from '../../../../ui/pageLayout';
 import type { PanelProps, Side } from '../../../panel';
 import type { Board, Tried } from '../../board';
+import { wordingOf } from '../../matrixView';
 import { sayRefusal } from '../../refusalWords';
 import { schedulerNameOf, type WrittenProfile } from '../../schedulerConfig';
-import { wordingOf } from '../../sheet';
 import { ScoringForm } from '../ScoringForm';
 import { boardTexts, podName } from './boardTexts';
 import { Demands } from './Demands';
@@ -322,8 +322,8 @@ const MatrixTab = memo(function MatrixTab({
 }: TabProps & { readonly isBrief: boolean }) {
   const words = boardTexts[lang];
   const height = useRoom(290);
-  const sheet = useAsked('schedulingSheet', { pod, event, before }, side, event !== undefined);
-  const wording = useMemo(() => wordingOf(sheet?.wording ?? []), [sheet]);
+  const matrix = useAsked('schedulingMatrix', { pod, event, before }, side, event !== undefined);
+  const wording = useMemo(() => wordingOf(matrix?.wording ?? []), [matrix]);
   const link = useLink(wording);
   const [outlined, outline] = useState('');
   const { store } = useOrrery();
@@ -332,11 +332,11 @@ const MatrixTab = memo(function MatrixTab({
     (name: string) => select(store, { kind: 'entity', id: `node/${name}` }),
     [store],
   );
-  if (sheet == null) return <Nothing answer={sheet} lang={lang} />;
-  const { preemption, changes, gate, isTried, order } = sheet;
+  if (matrix == null) return <Nothing answer={matrix} lang={lang} />;
+  const { preemption, changes, gate, isTried, order } = matrix;
   return (
     <>
-      {!isBrief && <Demands pod={sheet.pod} was={sheet.was} lang={lang} onOutline={outline} />}
+      {!isBrief && <Demands pod={matrix.pod} was={matrix.was} lang={lang} onOutline={outline} />}
       {!isTried && (
         <p className="board-note">
           {gate !== null && <b>{sayRefusal(gate, lang)}. </b>}
@@ -345,30 +345,30 @@ const MatrixTab = memo(function MatrixTab({
       )}
       <p className="board-outcome">
         {wording.length === 0 && (
-          <b>{words.found(sheet.feasible, sheet.asked, isTried ? sheet.node : '')}</b>
+          <b>{words.found(matrix.feasible, matrix.asked, isTried ? matrix.node : '')}</b>
         )}
         {wording.length > 0 && isTried && <b className="board-failed">FailedScheduling</b>}{' '}
         {wording.length === 0 &&
-          sheet.asked < order.length &&
-          words.unasked(order.length - sheet.asked)}{' '}
-        {sheet.tied.length > 1 && words.chance(sheet.tied.length)}{' '}
+          matrix.asked < order.length &&
+          words.unasked(order.length - matrix.asked)}{' '}
+        {matrix.tied.length > 1 && words.chance(matrix.tied.length)}{' '}
         {changes !== null && words.since(changes)}
       </p>
       {wording.length > 0 && <FailedMessage wording={wording} link={link} />}
-      <ScoringError error={sheet.error} />
+      <ScoringError error={matrix.error} />
       {preemption !== null && (
         <p className="board-note" data-victims>
-          {words.preempts(preemption.node, sheet.pod.spec.priority ?? 0)}{' '}
+          {words.preempts(preemption.node, matrix.pod.spec.priority ?? 0)}{' '}
           {preemption.victims
             .map((one) => `${podName(keyOf(one))} (${words.priority(one.spec.priority ?? 0)})`)
             .join(', ')}
         </p>
       )}
       {order.length === 0 ? (
-        <Nothing answer={sheet} lang={lang} />
+        <Nothing answer={matrix} lang={lang} />
       ) : (
         <Matrix
-          review={sheet}
+          review={matrix}
           link={link}
           lang={lang}
           height={height}
@@ -427,16 +427,16 @@ function Trial({
   lang,
 }: TabProps & { readonly profile: WrittenProfile }) {
   const words = boardTexts[lang];
-  const sheet = useAsked('schedulingTrial', { pod, event, profile }, side, event !== undefined);
-  const link = useLink(useMemo(() => wordingOf(sheet?.wording ?? []), [sheet]));
-  if (!sheet?.order.length) return <Nothing answer={sheet} lang={lang} />;
+  const matrix = useAsked('schedulingTrial', { pod, event, profile }, side, event !== undefined);
+  const link = useLink(useMemo(() => wordingOf(matrix?.wording ?? []), [matrix]));
+  if (!matrix?.order.length) return <Nothing answer={matrix} lang={lang} />;
   return (
     <div className="board-trial">
       <p className="board-outcome" role="status">
-        <b>{words.trial(words.takes(sheet.tied))}</b>
+        <b>{words.trial(words.takes(matrix.tied))}</b>
       </p>
-      <ScoringError error={sheet.error} />
-      <Matrix review={sheet} link={link} lang={lang} isBrief />
+      <ScoringError error={matrix.error} />
+      <Matrix review={matrix} link={link} lang={lang} isBrief />
     </div>
   );
 }
@@ -448,9 +448,9 @@ const PackingTab = memo(function PackingTab({
   onChoose,
 }: TabProps & Pick<PodBoardProps, 'onChoose'>) {
   const height = useRoom(120);
-  const floor = useAsked('schedulingFloor', { pod }, side);
-  if (!floor?.boxes.ends.length) return <Nothing answer={floor} lang={lang} />;
-  return <Packing floor={floor} height={height} lang={lang} onChoose={onChoose} />;
+  const packing = useAsked('schedulingPacking', { pod }, side);
+  if (!packing?.boxes.ends.length) return <Nothing answer={packing} lang={lang} />;
+  return <Packing packing={packing} height={height} lang={lang} onChoose={onChoose} />;
 });
 
 const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
@@ -464,11 +464,11 @@ const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
       ),
     [],
   );
-  const tree = useAsked('schedulingTree', { pod, constraint, toggled }, side);
-  if (!tree?.branches.ends.length) return <Nothing answer={tree} lang={lang} />;
+  const topology = useAsked('schedulingTopology', { pod, constraint, toggled }, side);
+  if (!topology?.branches.ends.length) return <Nothing answer={topology} lang={lang} />;
   return (
     <Topology
-      tree={tree}
+      topology={topology}
       height={height}
       lang={lang}
       onConstraint={setConstraint}
@@ -480,7 +480,7 @@ const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
 const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
   const [sides, setSides] = useState<readonly string[]>([]);
   const height = useRoom(200);
-  const both = useAsked('schedulingComparison', { pod, event, sides }, side, event !== undefined);
+  const both = useAsked('schedulingProfiles', { pod, event, sides }, side, event !== undefined);
   if (!both?.rows.ends.length) return <Nothing answer={both} lang={lang} />;
-  return <Profiles comparison={both} lang={lang} height={height} onSides={setSides} />;
+  return <Profiles profiles={both} lang={lang} height={height} onSides={setSides} />;
 });

@@ -1,15 +1,15 @@
 import { memo, useMemo, useState } from 'react';
 import type { Lang } from '../../../../store/view';
-import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../../refusalWords';
 import {
   itemAt,
+  type MatrixView,
+  matrixOf,
   namesOf,
   type Row,
-  type Sheet,
-  sheetOf,
   type Verdict,
   verdictOf,
-} from '../../sheet';
+} from '../../matrixView';
+import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../../refusalWords';
 import type { Review } from '../../types';
 import { counts, type Link, letterOf } from './FailedMessage';
 import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
@@ -17,7 +17,7 @@ import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } f
 import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
 
 interface MatrixProps {
-  readonly review: Review | Sheet;
+  readonly review: Review | MatrixView;
   /** `useLink(review.wording)`; the same one as the message's. */
   readonly link: Link;
   readonly lang: Lang;
@@ -44,38 +44,38 @@ export const Matrix = memo(function Matrix({
   onNode,
 }: MatrixProps) {
   const words = matrixTexts[lang];
-  const sheet = useMemo(() => ('rows' in review ? review : sheetOf(review)), [review]);
+  const matrix = useMemo(() => ('rows' in review ? review : matrixOf(review)), [review]);
   const { ruler, em, width, isNarrow, isWall, pitch } = useLetters();
   const hasSkipped = !isNarrow && !isWall;
   const [isRanked, setRanked] = useState(true);
   const [wanted, setColumn] = useState(0);
-  const count = sheet.order.length;
+  const count = matrix.order.length;
   const ranks = useMemo(() => new Uint32Array(count).map((_, i) => i), [count]);
   // Among very many, those that a fragment counts would be out of sight.
   const only = count > ROWS_AT_ONCE ? link.pressed : null;
   const places = useMemo(() => {
-    const all = isRanked ? ranks : sheet.order;
-    return only === null ? all : all.filter((i) => counts(only, namesOf(sheet)[i] ?? ''));
-  }, [sheet, ranks, isRanked, only]);
-  const nameAt = (row: number | null) => namesOf(sheet)[places[row ?? -1] ?? -1] ?? '';
-  const rowAt = (row: number) => itemAt(sheet.rows, places[row] ?? -1);
-  const filters = sheet.filters
+    const all = isRanked ? ranks : matrix.order;
+    return only === null ? all : all.filter((i) => counts(only, namesOf(matrix)[i] ?? ''));
+  }, [matrix, ranks, isRanked, only]);
+  const nameAt = (row: number | null) => namesOf(matrix)[places[row ?? -1] ?? -1] ?? '';
+  const rowAt = (row: number) => itemAt(matrix.rows, places[row] ?? -1);
+  const filters = matrix.filters
     .map((filter, at) => ({ ...filter, at }))
     .filter(({ isSkipped }) => !isBrief && (hasSkipped || !isSkipped));
-  const best = itemAt(sheet.rows, 0)?.score ?? null;
-  const { shared } = sheet;
+  const best = itemAt(matrix.rows, 0)?.score ?? null;
+  const { shared } = matrix;
   const forAll = sayShared(best, shared, lang);
-  const active = link.picked === '' ? -1 : places.indexOf(namesOf(sheet).indexOf(link.picked));
+  const active = link.picked === '' ? -1 : places.indexOf(namesOf(matrix).indexOf(link.picked));
   const column = Math.min(wanted, filters.length + 1);
   const why = useInView(active < 0 ? '' : `${link.picked} ${column}`);
-  const hasZones = sheet.hasZones && width >= 58 * em;
-  const letters = Math.min(isNarrow ? 14 : 26, Math.max(8, sheet.longest)) + (hasZones ? 11 : 0);
+  const hasZones = matrix.hasZones && width >= 58 * em;
+  const letters = Math.min(isNarrow ? 14 : 26, Math.max(8, matrix.longest)) + (hasZones ? 11 : 0);
 
   function lineAt(index: number): Line {
     const row = rowAt(index) as Row; // the grid asks for no others
     const isLit = counts(link.lit, row.name);
     const verdicts = filters.map(({ plugin, at }): Cell => {
-      const verdict = verdictOf(sheet, row, at);
+      const verdict = verdictOf(matrix, row, at);
       return {
         className: 'ng-verdict',
         'aria-label': words.verdict[verdict],
@@ -92,7 +92,7 @@ export const Matrix = memo(function Matrix({
     );
     const result =
       row.score === null ? (
-        <Outcome sheet={sheet} row={row} lang={lang} />
+        <Outcome matrix={matrix} row={row} lang={lang} />
       ) : (
         <>
           <ScoreBar
@@ -100,7 +100,7 @@ export const Matrix = memo(function Matrix({
             shared={shared}
             best={decidingOf(best, shared)}
             outlined={outlined}
-            tie={isTied(sheet, row) ? words.tie : ''}
+            tie={isTied(matrix, row) ? words.tie : ''}
           />
           {forAll && !isBrief && (
             <small className="ng-whole">{`+${row.score.total - decidingOf(row.score, shared)} = ${row.score.total}`}</small>
@@ -110,7 +110,7 @@ export const Matrix = memo(function Matrix({
     return {
       'data-node': row.name,
       'data-lit': isLit,
-      'data-chosen': row.name === sheet.node,
+      'data-chosen': row.name === matrix.node,
       cells: [
         { className: 'ng-name mono', children: name },
         ...verdicts,
@@ -149,12 +149,12 @@ export const Matrix = memo(function Matrix({
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const picked = rowAt(active);
   const isOfUse = (verdict: Verdict) =>
-    verdict === 'unasked' ? sheet.asked < count : verdict !== 'skipped' || hasSkipped;
+    verdict === 'unasked' ? matrix.asked < count : verdict !== 'skipped' || hasSkipped;
   return (
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
       <NodeGrid
-        label={words.caption(sheet.pod.metadata.name)}
+        label={words.caption(matrix.pod.metadata.name)}
         className={isBrief ? 'ng-brief' : 'ng-matrix'}
         head={head}
         columns={`${letters * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
@@ -174,7 +174,7 @@ export const Matrix = memo(function Matrix({
         reveal={
           link.lit === null
             ? -1
-            : places.findIndex((i) => counts(link.lit, namesOf(sheet)[i] ?? ''))
+            : places.findIndex((i) => counts(link.lit, namesOf(matrix)[i] ?? ''))
         }
       />
       {best !== null && (
@@ -191,7 +191,7 @@ export const Matrix = memo(function Matrix({
               {words.verdict[verdict]}
             </span>
           ))}
-        {!isBrief && (sheet.changes?.turned ?? 0) > 0 && (
+        {!isBrief && (matrix.changes?.turned ?? 0) > 0 && (
           <span>
             <i className="ng-verdict" data-turned />
             {words.turned}
@@ -210,7 +210,7 @@ export const Matrix = memo(function Matrix({
         {picked === undefined ? (
           <p className="look">{words.hint}</p>
         ) : (
-          <Why sheet={sheet} row={picked} at={filters[column - 1]?.at ?? null} lang={lang} />
+          <Why matrix={matrix} row={picked} at={filters[column - 1]?.at ?? null} lang={lang} />
         )}
       </div>
     </div>
@@ -218,20 +218,20 @@ export const Matrix = memo(function Matrix({
 });
 
 interface RowProps {
-  readonly sheet: Sheet;
+  readonly matrix: MatrixView;
   readonly row: Row;
   readonly lang: Lang;
 }
 
-function isTied({ tied }: Sheet, { name }: Row): boolean {
+function isTied({ tied }: MatrixView, { name }: Row): boolean {
   return tied.length > 1 && tied.includes(name);
 }
 
 /** Of a node without a score: the letters of the fragments that count it, and what was compared. */
-function Outcome({ sheet, row, lang }: RowProps) {
+function Outcome({ matrix, row, lang }: RowProps) {
   const words = matrixTexts[lang];
-  const refusal = sheet.refused ?? row.refusals[0];
-  const otherwise = row.wasAsked ? words[sheet.error ? 'unscored' : 'onlyOne'] : words.wouldFit;
+  const refusal = matrix.refused ?? row.refusals[0];
+  const otherwise = row.wasAsked ? words[matrix.error ? 'unscored' : 'onlyOne'] : words.wouldFit;
   return (
     <>
       {row.countedBy.map((i) => (
@@ -240,21 +240,21 @@ function Outcome({ sheet, row, lang }: RowProps) {
       <span className="ng-said">
         {refusal === undefined ? otherwise : sayRefusal(refusal, lang)}
       </span>
-      {sheet.preemption?.node === row.name && <b>{words.nominated}</b>}
+      {matrix.preemption?.node === row.name && <b>{words.nominated}</b>}
     </>
   );
 }
 
 /** `at`: the filter that is asked about; null = the node as a whole. */
-function Why({ sheet, row, at, lang }: RowProps & { readonly at: number | null }) {
+function Why({ matrix, row, at, lang }: RowProps & { readonly at: number | null }) {
   const words = matrixTexts[lang];
   if (at !== null)
     return (
       <p>
         <b>
-          {row.name}, {sheet.filters[at]?.plugin}:
+          {row.name}, {matrix.filters[at]?.plugin}:
         </b>{' '}
-        {sayCell({ sheet, row, lang }, at)}
+        {sayCell({ matrix, row, lang }, at)}
       </p>
     );
   const refusals = distinctRefusals(row.refusals).map(
@@ -262,28 +262,28 @@ function Why({ sheet, row, at, lang }: RowProps & { readonly at: number | null }
   );
   const sentences = [
     ...(refusals.length > 0 ? refusals : [words.feasible]),
-    ...(row.wasAsked ? [] : [whyUnasked(sheet, lang)]),
-    ...(isTied(sheet, row) ? [words.drawn(sheet.tied.length)] : []),
+    ...(row.wasAsked ? [] : [whyUnasked(matrix, lang)]),
+    ...(isTied(matrix, row) ? [words.drawn(matrix.tied.length)] : []),
   ];
   return (
     <>
       <p>
         <b>{row.name}:</b> {sentences.join(' ')}
       </p>
-      {row.score !== null && <ScoreTable score={row.score} shared={sheet.shared} lang={lang} />}
+      {row.score !== null && <ScoreTable score={row.score} shared={matrix.shared} lang={lang} />}
     </>
   );
 }
 
-export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
+export function sayCell({ matrix, row, lang }: RowProps, at: number): string {
   const words = matrixTexts[lang];
-  const plugin = sheet.filters[at]?.plugin ?? '';
-  const refusal = [...row.refusals, sheet.refused].find((one) => one?.plugin === plugin);
+  const plugin = matrix.filters[at]?.plugin ?? '';
+  const refusal = [...row.refusals, matrix.refused].find((one) => one?.plugin === plugin);
   const against = refusal ? `${sayRefusal(refusal, lang)}.` : '';
   const unheard = row.wasAsked
     ? words.stopped(row.refusals[0]?.plugin ?? '')
-    : whyUnasked(sheet, lang);
-  const room = Object.entries(sheet.requests).map(([resource, request]) => {
+    : whyUnasked(matrix, lang);
+  const room = Object.entries(matrix.requests).map(([resource, request]) => {
     const free = Math.max(0, (row.allocatable[resource] ?? 0) - (row.requested[resource] ?? 0));
     const amounts = { request: printAmount(resource, request), free: printAmount(resource, free) };
     return `${refusalTexts[lang].short({ resource, ...amounts })}.`;
@@ -303,11 +303,11 @@ export function sayCell({ sheet, row, lang }: RowProps, at: number): string {
   const turned = row.turned.includes(plugin)
     ? [refusal ? words.passedBefore : words.refusedBefore]
     : [];
-  return [...sentences[verdictOf(sheet, row, at)], ...turned].join(' ');
+  return [...sentences[verdictOf(matrix, row, at)], ...turned].join(' ');
 }
 
 function whyUnasked(
-  { refused, narrowedBy, pod, node, asked, feasible }: Sheet,
+  { refused, narrowedBy, pod, node, asked, feasible }: MatrixView,
   lang: Lang,
 ): string {
   const words = matrixTexts[lang];

@@ -12,15 +12,15 @@ import {
   useState,
 } from 'react';
 import type { Lang } from '../../../../store/view';
-import type { Box, Extent, Floor } from '../../nodeViews';
+import { itemAt, namesOf } from '../../matrixView';
+import type { Box, Extent, PackingView } from '../../nodeViews';
 import { printAmount, sayRefusal } from '../../refusalWords';
-import { itemAt, namesOf } from '../../sheet';
 import { boardTexts, podName } from './boardTexts';
 import { bringIntoView, FEW, moved, useLetters } from './NodeGrid';
 import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';
 
 interface PackingProps {
-  readonly floor: Floor;
+  readonly packing: PackingView;
   readonly lang: Lang;
   /** Pixels that are seen of it. */
   readonly height: number;
@@ -35,7 +35,7 @@ const REACH = 3;
 
 /** "Why not here?": a pod is carried to a node, by pointer or by arrows, and all filters answer. */
 export const Packing = memo(function Packing({
-  floor,
+  packing,
   lang,
   height: room,
   onChoose,
@@ -43,12 +43,12 @@ export const Packing = memo(function Packing({
   const words = boardTexts[lang];
   const id = useId();
   const { ruler, em, width } = useLetters();
-  const plan = useMemo(() => planOf(floor, width - GUTTER, em), [floor, width, em]);
+  const plan = useMemo(() => planOf(packing, width - GUTTER, em), [packing, width, em]);
   const list = useRef<HTMLDivElement>(null);
   const handle = useRef<HTMLButtonElement>(null);
   const [picked, pick] = useState('');
   const [scrolled, setScrolled] = useState(0);
-  const count = floor.boxes.ends.length;
+  const count = packing.boxes.ends.length;
   const { columns, isDense } = plan;
   const height = count <= FEW ? plan.rows * plan.height : room;
   const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
@@ -58,22 +58,22 @@ export const Packing = memo(function Packing({
   const marks = useMemo(
     () =>
       between(first * plan.columns, (first + rows) * plan.columns).flatMap((i) => {
-        const box = itemAt(floor.boxes, i);
-        return box === undefined ? [] : marksOf(floor, plan, box, i);
+        const box = itemAt(packing.boxes, i);
+        return box === undefined ? [] : marksOf(packing, plan, box, i);
       }),
-    [floor, plan, first, rows],
+    [packing, plan, first, rows],
   );
-  const active = picked === '' ? -1 : namesOf(floor).indexOf(picked);
+  const active = picked === '' ? -1 : namesOf(packing).indexOf(picked);
 
   function pickAt({ x, y }: Point): void {
     if (x < 0 || x >= columns * plan.width || y < 0 || y > height) return;
     const row = Math.floor((y + (list.current?.scrollTop ?? 0)) / plan.height);
-    pick(namesOf(floor)[row * columns + Math.floor(x / plan.width)] ?? '');
+    pick(namesOf(packing)[row * columns + Math.floor(x / plan.width)] ?? '');
   }
   const carried = useCarrying(list, handle, {
     take({ x, y }) {
       const pod = tileAt(marks, { x, y: y + (list.current?.scrollTop ?? 0) });
-      if (pod !== undefined && pod !== floor.tile[0]) onChoose(pod);
+      if (pod !== undefined && pod !== packing.tile[0]) onChoose(pod);
       return pod !== undefined;
     },
     over: pickAt,
@@ -89,14 +89,14 @@ export const Packing = memo(function Packing({
     pick(
       to === null
         ? ''
-        : (namesOf(floor)[to.row * columns + to.column] ?? namesOf(floor).at(-1) ?? ''),
+        : (namesOf(packing)[to.row * columns + to.column] ?? namesOf(packing).at(-1) ?? ''),
     );
     bringIntoView(list.current, to?.row ?? -1, plan.height, page);
   }
 
   const verdict = ({ name, refusals: [refusal] }: Box) =>
-    name === floor.home ? words.isHere : refusal ? sayRefusal(refusal, lang) : words.fits;
-  const box = itemAt(floor.boxes, active);
+    name === packing.home ? words.isHere : refusal ? sayRefusal(refusal, lang) : words.fits;
+  const box = itemAt(packing.boxes, active);
   const size = { width: columns * plan.width, height: rows * plan.height };
   // The twin of a canvas has the node that is picked and its neighbours, and says how many there are in all.
   const told = isDense ? between(active - 2, active + 3) : between(0, count);
@@ -110,12 +110,12 @@ export const Packing = memo(function Packing({
           className="board-tile mono"
           onClick={() => list.current?.focus()}
         >
-          {podName(floor.tile[0])}: {printExtent(floor.tile[1])}
+          {podName(packing.tile[0])}: {printExtent(packing.tile[1])}
         </button>
-        <span>{words.feasibleOf(floor.feasible, count)}</span>
+        <span>{words.feasibleOf(packing.feasible, count)}</span>
       </div>
       <p className="ng-why board-answer" aria-live="polite">
-        {box === undefined ? words.carry : <Answer floor={floor} box={box} lang={lang} />}
+        {box === undefined ? words.carry : <Answer packing={packing} box={box} lang={lang} />}
       </p>
       <div className="board-ground">
         <div
@@ -143,7 +143,7 @@ export const Packing = memo(function Packing({
             )}
           </div>
           {told.map((i) => {
-            const one = itemAt(floor.boxes, i);
+            const one = itemAt(packing.boxes, i);
             return (
               one && (
                 // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus and names its active node
@@ -174,24 +174,25 @@ export const Packing = memo(function Packing({
             className="board-tile board-carried mono"
             style={{ left: carried.x, top: carried.y }}
           >
-            {podName(floor.tile[0])}
+            {podName(packing.tile[0])}
           </span>
         )}
       </div>
       <p className="look">
-        {floor.isFlat ? words.axis : words.axes} {isDense ? words.denseLegend : words.floorLegend}
+        {packing.isFlat ? words.axis : words.axes}{' '}
+        {isDense ? words.denseLegend : words.packingLegend}
       </p>
     </div>
   );
 });
 
 function Answer({
-  floor,
+  packing,
   box,
   lang,
-}: Pick<PackingProps, 'floor' | 'lang'> & { readonly box: Box }) {
+}: Pick<PackingProps, 'packing' | 'lang'> & { readonly box: Box }) {
   const words = boardTexts[lang];
-  const isHome = box.name === floor.home;
+  const isHome = box.name === packing.home;
   const reasons = box.refusals.map((one) => `${sayRefusal(one, lang)} (${one.plugin}).`);
   const head = isHome ? words.runsOn : reasons.length > 0 ? words.whyNot : words.wouldFitOn;
   return (

@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
 import type { Lang } from '../../../../store/view';
-import type { Comparison } from '../../nodeViews';
+import { itemAt } from '../../matrixView';
+import type { ProfilesView } from '../../nodeViews';
 import { sayRefusal } from '../../refusalWords';
-import { itemAt } from '../../sheet';
 import type { NodeReview } from '../../types';
 import { boardTexts } from './boardTexts';
 import { matrixTexts } from './matrixTexts';
@@ -10,20 +10,15 @@ import { type Cell, type Cursor, type Line, NodeGrid, useInView, useLetters } fr
 import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
 
 interface ProfilesProps {
-  readonly comparison: Comparison;
+  readonly profiles: ProfilesView;
   readonly lang: Lang;
   readonly height: number;
   readonly onSides: (names: readonly string[]) => void;
 }
 
 /** The same pod and the same nodes under two profiles. */
-export const Profiles = memo(function Profiles({
-  comparison,
-  lang,
-  height,
-  onSides,
-}: ProfilesProps) {
-  const { choices, sides, rows, longest } = comparison;
+export const Profiles = memo(function Profiles({ profiles, lang, height, onSides }: ProfilesProps) {
+  const { choices, sides, rows, longest } = profiles;
   const words = { ...matrixTexts[lang], ...boardTexts[lang] };
   const { ruler, pitch, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);

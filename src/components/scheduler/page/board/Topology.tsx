@@ -1,13 +1,13 @@
 import { memo, useState } from 'react';
 import type { Lang } from '../../../../store/view';
-import type { Branch, Tree } from '../../nodeViews';
+import { itemAt } from '../../matrixView';
+import type { Branch, TopologyView } from '../../nodeViews';
 import { sayRefusal, shortKey } from '../../refusalWords';
-import { itemAt } from '../../sheet';
 import { boardTexts } from './boardTexts';
 import { type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
 
 interface TopologyProps {
-  readonly tree: Tree;
+  readonly topology: TopologyView;
   readonly lang: Lang;
   readonly height: number;
   readonly onConstraint: (index: number) => void;
@@ -19,7 +19,7 @@ const COUNTABLE = 24;
 
 /** Zone → rack → node, with the pods that a constraint counts and the line that maxSkew draws. */
 export const Topology = memo(function Topology({
-  tree,
+  topology,
   lang,
   height,
   onConstraint,
@@ -28,9 +28,9 @@ export const Topology = memo(function Topology({
   const words = boardTexts[lang];
   const { ruler, pitch, isNarrow } = useLetters();
   const [cursor, setCursor] = useState<Cursor | null>(null);
-  const rule = tree.constraints[tree.shown];
-  const line = tree.least + (rule?.maxSkew ?? 0);
-  const needed = Math.max(isNarrow ? 5 : 10, tree.most + 1, line + 1);
+  const rule = topology.constraints[topology.shown];
+  const line = topology.least + (rule?.maxSkew ?? 0);
+  const needed = Math.max(isNarrow ? 5 : 10, topology.most + 1, line + 1);
   // A round number, so that one pod more does not move every bar.
   const unit = 10 ** (String(needed).length - 1);
   const span = Math.ceil(needed / unit) * unit;
@@ -43,14 +43,14 @@ export const Topology = memo(function Topology({
       : words.feasibleOf(feasible, nodes);
 
   function lineAt(row: number): Line {
-    const branch = itemAt(tree.branches, row) as Branch; // the grid asks for no others
+    const branch = itemAt(topology.branches, row) as Branch; // the grid asks for no others
     const { count, skew, isHome, isOpen, depth } = branch;
     const pods = (
       <>
         <span className="board-count">{count + Number(isHome)}</span>
         <span className="board-pods" data-countable={span <= COUNTABLE}>
           <i style={{ width: share(count), backgroundSize: `${100 / (count || 1)}%` }} />
-          {(isHome || (skew !== null && skew + tree.least > count)) && (
+          {(isHome || (skew !== null && skew + topology.least > count)) && (
             <i data-own={isHome} style={{ width: share(1) }} />
           )}
           {skew !== null && <i data-line style={{ left: share(line) }} />}
@@ -82,7 +82,7 @@ export const Topology = memo(function Topology({
   }
 
   const why = useInView(String(cursor?.row ?? ''));
-  const picked = itemAt(tree.branches, cursor?.row ?? -1);
+  const picked = itemAt(topology.branches, cursor?.row ?? -1);
   const heads = [
     words.domain,
     rule ? words.counted : words.allPods,
@@ -93,11 +93,11 @@ export const Topology = memo(function Topology({
     <div className="verdicts">
       {ruler}
       <div className="board-chips mono">
-        {[...tree.constraints.entries()].map(([i, { topologyKey, maxSkew, isHard }]) => (
+        {[...topology.constraints.entries()].map(([i, { topologyKey, maxSkew, isHard }]) => (
           <button
             key={i}
             type="button"
-            aria-pressed={i === tree.shown}
+            aria-pressed={i === topology.shown}
             onClick={() => onConstraint(i)}
           >
             {`${shortKey(topologyKey)}, maxSkew ${maxSkew}, ${isHard ? 'DoNotSchedule' : 'ScheduleAnyway'}`}
@@ -109,7 +109,7 @@ export const Topology = memo(function Topology({
           words.noSpread
         ) : (
           <>
-            <b>{words.skewNow(tree.skew)}</b> {rule.isHard ? words.hard(line) : words.soft}{' '}
+            <b>{words.skewNow(topology.skew)}</b> {rule.isHard ? words.hard(line) : words.soft}{' '}
             {rule.isDefault && words.byDefault}
           </>
         )}
@@ -120,15 +120,15 @@ export const Topology = memo(function Topology({
         head={heads
           .slice(0, isNarrow ? 3 : 4)
           .map((children) => ({ className: 'ng-result', children }))}
-        columns={`${Math.min(isNarrow ? 12 : 20, tree.longest * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
-        count={tree.branches.ends.length}
+        columns={`${Math.min(isNarrow ? 12 : 20, topology.longest * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
+        count={topology.branches.ends.length}
         lineAt={lineAt}
         pitch={pitch}
         height={height}
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}
         onPress={({ row, column }) => {
-          const branch = itemAt(tree.branches, row);
+          const branch = itemAt(topology.branches, row);
           if (column === 0 && branch?.isOpen != null) onToggle(branch.path);
         }}
       />
@@ -137,7 +137,7 @@ export const Topology = memo(function Topology({
           <>
             <b>{nameOf(picked)}:</b> {verdict(picked)}.{' '}
             {picked.skew !== null &&
-              words.skewSum(picked.skew + tree.least, tree.least, picked.skew)}
+              words.skewSum(picked.skew + topology.least, topology.least, picked.skew)}
           </>
         )}
       </p>

@@ -1,11 +1,11 @@
-import type { Sheet } from '../../sheet';
+import type { MatrixView } from '../../matrixView';
 
 /** As kubectl has it: the default namespace goes without saying. */
 export function podName(key: string): string {
   return key.replace(/^default\//, '');
 }
 
-type Changes = NonNullable<Sheet['changes']>;
+type Changes = NonNullable<MatrixView['changes']>;
 
 /** Words for the resources and actions of cluster events; a plugin may register others. */
 const byName = (words: Readonly<Record<string, string>>) => words;
@@ -101,7 +101,7 @@ export const boardTexts = {
       `Free beside ${pods === 1 ? '1 other pod' : `${pods} other pods`}: ${free}.`,
     axis: 'Width is cpu; this pod requests no memory.',
     axes: 'Width is cpu, height is memory; the dotted corner is free.',
-    floorLegend: 'Tiles are requests, long dashes their limits. Shaded nodes refuse the pod.',
+    packingLegend: 'Tiles are requests, long dashes their limits. Shaded nodes refuse the pod.',
     denseLegend: 'Tiles are requests. Shaded nodes refuse the pod.',
     domain: 'domain',
     counted: 'pods that count',
@@ -205,7 +205,7 @@ export const boardTexts = {
     room: (pods: number, free: string) => `다른 파드 ${pods}개를 빼고 남은 자리: ${free}.`,
     axis: '너비는 cpu예요. 이 파드는 memory를 요청하지 않아요.',
     axes: '너비는 cpu, 높이는 memory, 점선 모서리는 빈자리예요.',
-    floorLegend: '타일은 request, 긴 파선은 limit이에요. 음영이 있는 노드는 파드를 거절해요.',
+    packingLegend: '타일은 request, 긴 파선은 limit이에요. 음영이 있는 노드는 파드를 거절해요.',
     denseLegend: '타일은 request예요. 음영이 있는 노드는 파드를 거절해요.',
     domain: '도메인',
     counted: '세는 파드',

@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import type { Box, Extent, Floor } from '../../nodeViews';
+import type { Box, Extent, PackingView } from '../../nodeViews';
 
 /**
  * Nodes as boxes, all to one scale: width is cpu, height is memory. Pods stand corner to corner, so that what is left
@@ -23,7 +23,7 @@ export interface Plan {
   readonly below: number;
 }
 
-export function planOf({ boxes: { ends }, pods }: Floor, room: number, em: number): Plan {
+export function planOf({ boxes: { ends }, pods }: PackingView, room: number, em: number): Plan {
   const isDense = ends.length * MARKS_OF_A_NODE + pods > SVG_MARKS;
   const isFew = ends.length * 18 * em <= room;
   const columns = Math.max(1, Math.floor(room / (em * (isDense ? 4.5 : isFew ? 18 : 12))));
@@ -81,18 +81,19 @@ const FILLED = 0.84;
 /** A pod that asks for nothing of one resource is still seen. */
 const THINNEST = 4;
 
-export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark[] {
+export function marksOf(packing: PackingView, plan: Plan, box: Box, index: number): Mark[] {
   const { left, top } = placeOf(plan, index);
   const [wide, high] = [plan.width - 2 * INSET, plan.height - plan.above - plan.below];
-  const across = (cpu: number) => Math.round(Math.min(wide, (FILLED * wide * cpu) / floor.most[0]));
+  const across = (cpu: number) =>
+    Math.round(Math.min(wide, (FILLED * wide * cpu) / packing.most[0]));
   const up = (memory: number) =>
-    Math.round(Math.min(high, (FILLED * high * memory) / floor.most[1]));
+    Math.round(Math.min(high, (FILLED * high * memory) / packing.most[1]));
   let used: Extent = [0, 0];
   const mark = (kind: Mark['kind'], [cpu, memory]: Extent, pod = ''): Mark => {
     const least = pod === '' ? 0 : THINNEST;
     const width = Math.max(least, across(used[0] + cpu) - across(used[0]));
     // A tile without memory would be a line.
-    const height = floor.isFlat
+    const height = packing.isFlat
       ? up(box.allocatable[1])
       : Math.max(least, up(used[1] + memory) - up(used[1]));
     return {
@@ -112,11 +113,11 @@ export function marksOf(floor: Floor, plan: Plan, box: Box, index: number): Mark
   const marks = [mark(isOpen ? 'open' : 'closed', box.allocatable)];
   for (const [key, requests, limits] of box.tiles) {
     marks.push(...overhang(requests, limits), mark('pod', requests, key));
-    used = [used[0] + requests[0], floor.isFlat ? 0 : used[1] + requests[1]];
+    used = [used[0] + requests[0], packing.isFlat ? 0 : used[1] + requests[1]];
   }
-  if (!floor.isFlat && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
-  const [key, requests, limits] = floor.tile;
-  if (box.name === floor.home)
+  if (!packing.isFlat && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
+  const [key, requests, limits] = packing.tile;
+  if (box.name === packing.home)
     marks.push(...overhang(requests, limits), mark('home', requests, key));
   else marks.push(mark(isOpen ? 'fits' : 'refused', requests, key));
   return marks;

@@ -1,7 +1,7 @@
 import type { Fragment, NodeReview, Review, Wording } from './types';
 
 /** A review as the matrix reads it: ranked, compared with the attempt before, and light to send. */
-export interface Sheet extends Omit<Review, 'nodes' | 'wording'> {
+export interface MatrixView extends Omit<Review, 'nodes' | 'wording'> {
   readonly wording: readonly (string | (Omit<Fragment, 'nodes'> & Named))[];
   /** The winner, the other feasible ones by their totals, then whoever got furthest. */
   readonly names: string;
@@ -31,7 +31,7 @@ export interface Row extends Omit<NodeReview, 'labels'> {
 
 export const ZONE = 'topology.kubernetes.io/zone';
 
-export function sheetOf({ nodes, ...review }: Review, before: Review | null = null): Sheet {
+export function matrixOf({ nodes, ...review }: Review, before: Review | null = null): MatrixView {
   const earlier = new Map(before?.nodes.map((one) => [one.name, one]));
   const plugins = review.filters.map(({ plugin }) => plugin);
   const refuses = ({ refusals }: Pick<Row, 'refusals'>, plugin: string) =>
@@ -99,7 +99,7 @@ export function ranked({ nodes, node, filters, preemption }: Review): readonly N
 export type Verdict = 'passed' | 'refused' | 'wouldRefuse' | 'notRun' | 'skipped' | 'unasked';
 
 /** What the filter at `column` has said of a node. */
-export function verdictOf({ filters, refused }: Sheet, row: Row, column: number): Verdict {
+export function verdictOf({ filters, refused }: MatrixView, row: Row, column: number): Verdict {
   const { plugin, isSkipped } = filters[column] ?? {};
   const heard = (refused ?? (row.wasAsked ? row.refusals[0] : undefined))?.plugin;
   if (plugin === heard) return 'refused';
@@ -153,7 +153,7 @@ export function namesOf(named: Named): readonly string[] {
   return names;
 }
 
-export function wordingOf(pieces: Sheet['wording']): Wording {
+export function wordingOf(pieces: MatrixView['wording']): Wording {
   return pieces.map((piece) =>
     typeof piece === 'string'
       ? piece
