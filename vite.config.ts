@@ -45,7 +45,7 @@ const VISITS = [
   // With what home shares with the other pages, so that it fetches nothing of them.
   {
     name: 'page',
-    test: /app\/(?:main|shell\/Notice|gallery\/claims)\.tsx?$|ui\/(?:Menu\.tsx|styles\/acting\.css)$/,
+    test: /app\/(?:main|shell\/Notice)\.tsx?$|ui\/(?:Menu\.tsx|styles\/acting\.css)$/,
     priority: 4,
   },
   // What Lesson and Explore have in common: whoever is in one of them fetches nothing of the other. Cards and
@@ -58,6 +58,7 @@ const VISITS = [
   // Home and a lesson that is only watched do nothing to a run.
   { name: 'verbs', test: /src\/scenario\/packing\.ts$/, priority: 2.5 },
   { name: 'library-virtual', test: /node_modules\/@tanstack\//, priority: 2.5 },
+  { name: 'note', test: /app\/gallery\/claims\.ts$/, priority: 2.5 },
   { name: 'Lesson', test: /app\/lesson\/LessonPage\.tsx$/, priority: 2 },
   {
     name: 'Stage',

@@ -1,11 +1,10 @@
 import './end.css';
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../components/panel';
 import { renderNarration } from '../../ui/narration';
-import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { useOrreryState } from '../../ui/orrery';
 import { Struck } from '../../ui/Struck';
 import { claimOf } from '../gallery/claims';
-import { nextLesson } from '../gallery/lessonPath';
 import type { CatalogueEntry } from '../gallery/library';
 import { texts } from './lessonTexts';
 import { type Shares, variantOf } from './room';
@@ -13,6 +12,8 @@ import { Words } from './Sentence';
 import { useScreen, useWatching } from './watching';
 
 interface Props {
+  /** null = this was the last one. */
+  readonly next: CatalogueEntry | null;
   readonly stage: RefObject<HTMLElement | null>;
   readonly size: Size;
   readonly aside: Shares['aside'];
@@ -21,13 +22,12 @@ interface Props {
 }
 
 /** Behind the last step: what the study note says, what to try, and how it goes on. */
-export function End({ stage, size, aside, onStill }: Props) {
+export default function End({ next, stage, size, aside, onStill }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   const step = useScreen((screen) => screen.step);
   const { moves } = useWatching();
-  const next = useNextLesson();
   const box = useRef<HTMLDivElement>(null);
   const isShown = scenario?.closing != null && step >= scenario.lesson.length;
   // biome-ignore lint/correctness/useExhaustiveDependencies: words of another length leave other room.
@@ -114,26 +114,4 @@ function stillOf(
   const bottom = (Math.max(...marks.map((mark) => mark.bottom)) - ground.top) / shrunk;
   const scale = Math.min(1, (room - 2 * AIR) / (bottom - top));
   return scale >= LEAST ? { scale, top: AIR - top * scale } : null;
-}
-
-/** null = this was the last one, or it is not known yet. */
-export function useNextLesson(): CatalogueEntry | null {
-  const { library } = useOrrery();
-  const id = useOrreryState(({ run }) => run?.input.scenario.id);
-  const [next, setNext] = useState<CatalogueEntry | null>(null);
-  useEffect(() => {
-    let isWanted = true;
-    library.list().then(
-      (all) => {
-        const following = nextLesson(id ?? '', all);
-        if (isWanted) setNext(all.find((one) => one.id === following) ?? null);
-      },
-      // Whoever has no network goes on from the list of lessons.
-      () => undefined,
-    );
-    return () => {
-      isWanted = false;
-    };
-  }, [library, id]);
-  return next;
 }

@@ -8,13 +8,15 @@ import { otherLang } from '../../store/view';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize, useSlide } from '../../ui/size';
+import { nextLesson } from '../gallery/lessonPath';
+import type { CatalogueEntry } from '../gallery/library';
 import { browserClock } from '../playback/drawingLoop';
 import { linkOf } from '../sharing/address';
 import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { Notice } from '../shell/Notice';
 import { Candidates } from './Candidates';
 import { Controls } from './Controls';
-import { End, type Still, useNextLesson } from './End';
+import type { Still } from './End';
 import { LessonBar } from './LessonBar';
 import { texts } from './lessonTexts';
 import { createMoves, keepGuesses } from './moves';
@@ -29,6 +31,8 @@ import { useScreen, useWatching, type Watching, WatchingContext } from './watchi
 
 // It brings the words for every reason along.
 const LessonCard = part(() => import('./LessonCard'));
+// It brings the study note along, once the first picture stands.
+const End = part(() => import('./End'));
 
 /** One sentence, one picture, one thing that moves, and the way on always at the same place. */
 export function LessonPage() {
@@ -52,7 +56,7 @@ export function LessonPage() {
   useArrivals(watching, input !== undefined);
   return (
     <WatchingContext value={watching}>
-      <Frame />
+      <Frame next={next} />
     </WatchingContext>
   );
 }
@@ -80,7 +84,7 @@ function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
   }, [screening]);
 }
 
-function Frame() {
+function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const { store } = useOrrery();
   const { screening, moves } = useWatching();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -93,6 +97,7 @@ function Frame() {
   const asks = (figure === null ? null : figureOf(figure))?.asks ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
   const isEnd = useScreen((screen) => steps > 0 && screen.step >= steps);
+  const hasBegun = useScreen((screen) => screen.step >= 0);
   const shares = useMemo(() => {
     if (size === null) return null;
     return isEnd ? besideEnd(size, asks) : { ...sharesOf(size, asks), size };
@@ -158,7 +163,9 @@ function Frame() {
               <LessonCard key={selection} selection={selection} stage={stage} size={size} />
             )}
             <Numbers />
-            <End stage={stage} size={size} aside={shares.aside} onStill={setStill} />
+            {hasBegun && (
+              <End next={next} stage={stage} size={size} aside={shares.aside} onStill={setStill} />
+            )}
           </>
         )}
       </main>
@@ -172,4 +179,26 @@ const OPTIONS = '[data-option]:enabled';
 function press(stage: HTMLElement | null, what: string, number: number): void {
   const found = stage?.querySelectorAll(what)[number - 1];
   found?.dispatchEvent(new window.MouseEvent('click', { bubbles: true, cancelable: true }));
+}
+
+/** null = this was the last one, or it is not known yet. */
+function useNextLesson(): CatalogueEntry | null {
+  const { library } = useOrrery();
+  const id = useOrreryState(({ run }) => run?.input.scenario.id);
+  const [next, setNext] = useState<CatalogueEntry | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    library.list().then(
+      (all) => {
+        const following = nextLesson(id ?? '', all);
+        if (isWanted) setNext(all.find((one) => one.id === following) ?? null);
+      },
+      // Whoever has no network goes on from the list of lessons.
+      () => undefined,
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [library, id]);
+  return next;
 }

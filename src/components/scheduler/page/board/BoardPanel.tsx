@@ -234,18 +234,24 @@ function Chooser({ board: { choices, pods }, pod, lang, onChoose, onSearch }: Po
     ? choices.first
     : [own, ...choices.first];
   const more = choices.count - choices.first.length;
+  // A browser measures all options whenever one changes, and among many pods one always does.
+  const [isInUse, setInUse] = useState(false);
+  const offered = more === 0 || isInUse ? all : [own];
   return (
     <>
       <select
         className="mono"
         aria-label={words.pod}
         value={own.key}
+        onPointerDown={() => setInUse(true)}
+        onFocus={() => setInUse(true)}
+        onBlur={() => setInUse(false)}
         onChange={({ target }) => onChoose(target.value)}
       >
-        {all.map(({ key, node }) => (
+        {offered.map(({ key, node }) => (
           <option key={key} value={key}>{`${podName(key)} · ${node || 'Pending'}`}</option>
         ))}
-        {more > 0 && <option disabled>{words.more(more)}</option>}
+        {more > 0 && isInUse && <option disabled>{words.more(more)}</option>}
       </select>
       {(search !== '' || choices.first.length < pods) && (
         <input

@@ -70,6 +70,9 @@ export function NodeGrid(props: GridProps) {
     ? virtual.getVirtualItems().map(({ index }) => index)
     : Array.from({ length: count }, (_, i) => i);
   const rows = active < 0 || inView.includes(active) ? inView : [...inView, active];
+  const shown = rows.map((row) => ({ row, line: props.lineAt(row) }));
+  const seated = useRef<readonly Shown[]>([]);
+  seated.current = isLong ? reseat(seated.current, shown) : shown;
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.target !== event.currentTarget || count === 0) return;
@@ -114,11 +117,11 @@ export function NodeGrid(props: GridProps) {
         ))}
       </div>
       <div role="rowgroup" className="ng-rows" style={{ height: count * pitch }}>
-        {rows.map((row) => {
-          const { cells, ...line } = props.lineAt(row);
+        {seated.current.map(({ row, line: { cells, ...line } }, seat) => {
           return (
             <div
-              key={row}
+              // biome-ignore lint/suspicious/noArrayIndexKey: an element is a seat, which `reseat` gives out
+              key={seat}
               role="row"
               aria-rowindex={row + 2}
               className="ng-row"
@@ -143,6 +146,23 @@ export function NodeGrid(props: GridProps) {
       </div>
     </div>
   );
+}
+
+interface Shown {
+  readonly row: number;
+  readonly line: Line;
+}
+
+/**
+ * A node that stays in view keeps its element, and one that comes takes that of one that has left. So when one node
+ * overtakes the others they move, and are not all written anew. Their order is told by `aria-rowindex`.
+ */
+function reseat(before: readonly Shown[], now: readonly Shown[]): readonly Shown[] {
+  const nameOf = ({ row, line }: Shown) => line['data-node'] ?? row;
+  const byName = new Map(now.map((one) => [nameOf(one), one]));
+  const staying = before.slice(0, now.length).map((one) => byName.get(nameOf(one)));
+  const coming = now.filter((one) => !staying.includes(one));
+  return now.flatMap((_, seat) => staying[seat] ?? coming.shift() ?? []);
 }
 
 function cursorAt(target: EventTarget): Cursor | null {
