@@ -163,6 +163,8 @@ export type ActionType =
   | 'Add'
   | 'Delete'
   | 'UpdateNodeAllocatable'
+  | 'UpdateNodeAnnotation'
+  | 'UpdateNodeCondition'
   | 'UpdateNodeLabel'
   | 'UpdateNodeTaint'
   | 'UpdatePodLabel'

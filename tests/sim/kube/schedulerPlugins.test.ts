@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 import { HURDLES, REASONS } from '../../../src/components/scheduler/pending/knownReasons';
+import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import {
   extending,
   faultsOfProfile,
   POINTS,
   type Point,
 } from '../../../src/components/scheduler/schedulerConfig';
+import { nodeEvents } from '../../../src/components/scheduler/sim/clusterEvents';
 import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
+import type { Node, Pod } from '../../../src/kube/types';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };
 
@@ -55,4 +58,27 @@ it.each([
   const one = { name: 'ImageLocality' };
   const [first] = faultsOfProfile({ plugins: { [point]: { enabled: [one, one] } } });
   expect(first?.message).toBe(`plugin "ImageLocality" ${said}`);
+});
+
+const node = (name: string, heat = '1', status = 'True', lastHeartbeatTime = '') =>
+  ({
+    kind: 'Node',
+    metadata: { name, annotations: { heat } },
+    status: { conditions: [{ type: 'Ready', status, lastHeartbeatTime }] },
+  }) as unknown as Node;
+
+it("a node's annotations and conditions are events, its heartbeat is none", () => {
+  const later = [node('a', '2'), node('a', '1', 'False'), node('a', '1', 'True', 'now')];
+  expect(later.map((one) => nodeEvents(node('a'), one).map(({ action }) => action))).toEqual([
+    ['UpdateNodeAnnotation'],
+    ['UpdateNodeCondition'],
+    [],
+  ]);
+});
+
+it('a score that is no number is the fault of its plugin', () => {
+  const plugin = { ...PLUGINS.NodeName(RELEASE), score: () => Number.NaN };
+  const pod = { metadata: { name: 'p' }, spec: { containers: [] } } as unknown as Pod;
+  const { error } = reviewOf([{ plugin, weight: 1 }], pod, snapshotFrom([node('a'), node('b')]));
+  expect(error).toContain('plugin "NodeName" returns an invalid score NaN');
 });

@@ -240,7 +240,7 @@ function columnsOf(
       raw[i] = one;
     }
     const scores = scorer.normalize?.(raw) ?? raw;
-    const invalid = scores.find((one) => one < 0 || one > BEST);
+    const invalid = scores.find((one) => !(one >= 0 && one <= BEST));
     if (invalid !== undefined)
       return `applying score defaultWeights on Score plugins: plugin "${plugin.name}" returns an invalid score ${invalid}, it should in the range of [0, ${BEST}] after normalizing`;
     columns.push({ plugin: plugin.name, weight, scorer, raw, scores });

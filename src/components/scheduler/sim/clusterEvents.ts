@@ -1,3 +1,4 @@
+import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { ActionType, ClusterEvent } from '../types';
 import { requestsOf } from './podRequests';
@@ -18,6 +19,11 @@ const OF_NODES: Changes<Node> = [
   ],
   ['UpdateNodeLabel', (before, after) => differs(before.metadata.labels, after.metadata.labels)],
   ['UpdateNodeTaint', (before, after) => differs(before.spec?.taints, after.spec?.taints)],
+  ['UpdateNodeCondition', (before, after) => differs(statesOf(before), statesOf(after))],
+  [
+    'UpdateNodeAnnotation',
+    (before, after) => differs(before.metadata.annotations, after.metadata.annotations),
+  ],
 ];
 
 const OF_POD_LABELS: Changes<Pod> = [
@@ -72,10 +78,15 @@ function changed<O extends KubeObject>(
   );
 }
 
+/** A heartbeat is no change. */
+function statesOf({ status }: Node): object {
+  return Object.fromEntries((status?.conditions ?? []).map((one) => [one.type, one.status]));
+}
+
 function countOf(list: readonly unknown[] | undefined): number {
   return list?.length ?? 0;
 }
 
 function differs(a: unknown, b: unknown): boolean {
-  return a !== b && JSON.stringify(a) !== JSON.stringify(b);
+  return !isSameJson(a, b);
 }

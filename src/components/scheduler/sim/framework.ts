@@ -101,7 +101,14 @@ const OF_PODS = [
 export const ALL_EVENTS: readonly Waking[] = [
   {
     resource: 'Node',
-    actions: [...ANY, 'UpdateNodeAllocatable', 'UpdateNodeLabel', 'UpdateNodeTaint'],
+    actions: [
+      ...ANY,
+      'UpdateNodeAllocatable',
+      'UpdateNodeLabel',
+      'UpdateNodeTaint',
+      'UpdateNodeAnnotation',
+      'UpdateNodeCondition',
+    ],
   },
   { resource: 'AssignedPod', actions: [...ANY, ...OF_PODS] },
   { resource: 'TargetPod', actions: ['Update', ...OF_PODS] },
