@@ -32,7 +32,7 @@ objects:
           resources: { requests: { cpu: 1, memory: 2Gi } }
   - apiVersion: v1
     kind: Pod
-    metadata: { name: db }
+    metadata: { name: db, labels: { app: db } }
     spec:
       nodeName: node-2
       containers:

@@ -91,3 +91,12 @@ for (const theme of FULL ? (['light', 'dark', 'projector'] as const) : [])
       await expectAccessible(page);
     }
   });
+
+test('a rule that is typed outlasts a look at the queue', async ({ page }) => {
+  await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
+  const rule = page.locator('[data-form="scoring"] textarea');
+  await rule.fill("node.name == 'node-1' ? 100 : 0");
+  for (const name of ['Queue', 'Scoring']) await page.getByRole('button', { name }).click();
+  await expect(rule).toHaveValue(/node-1/);
+  await expect(page.locator('.board-trial [role="status"]')).toContainText('node-1');
+});

@@ -45,7 +45,8 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
   const written = expressionOf(profile) ?? '';
   const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const [strategy, setStrategy] = useState(type);
-  const [expression, setExpression] = useState(written);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario.id);
+  const [expression, setExpression] = useDraft(`${scenario} ${schedulerNameOf(profile)}`, written);
   const verdict = useVerdict(expression);
 
   const weights = new Map(pluginsAt(profile, 'score').map(({ name, weight }) => [name, weight]));
@@ -117,17 +118,37 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
   );
 }
 
+/** What is typed over `written` outlasts the form: a look at another tab, or a reload, loses no rule. */
+function useDraft(where: string, written: string) {
+  const key = `orrery.rule ${where} ${written}`;
+  const [draft, setDraft] = useState(() => stored((shelf) => shelf.getItem(key)) ?? written);
+  const type = (text: string) => {
+    setDraft(text);
+    stored((shelf) => shelf.setItem(key, text));
+  };
+  return [draft, type] as const;
+}
+
+/** null = nothing may be stored here. */
+function stored<T>(reach: (shelf: Storage) => T): T | null {
+  try {
+    return reach(window.sessionStorage);
+  } catch {
+    return null;
+  }
+}
+
 type Verdict = Mistake | 'sound' | 'awaited' | 'unfetched';
 
 const fetchCel = later(() => import('../sim/cel'));
 
-/** The library comes with the first letter, if the page has not been idle before. */
+/** The library comes with the form; where that has failed, each letter asks again. */
 function useVerdict(source: string): Verdict {
   const [library, setLibrary] = useState<typeof import('../sim/cel') | 'awaited' | 'unfetched'>(
     'awaited',
   );
   useEffect(() => {
-    if (source !== '') fetchCel().then(setLibrary, () => setLibrary('unfetched'));
+    fetchCel().then(setLibrary, () => source !== '' && setLibrary('unfetched'));
   }, [source]);
   if (source === '') return 'sound';
   const made = typeof library === 'string' ? library : library.compile(source);

@@ -65,6 +65,8 @@ export const Matrix = memo(function Matrix({
   const best = itemAt(matrix.rows, 0)?.score ?? null;
   const { shared } = matrix;
   const forAll = sayShared(best, shared, lang);
+  // A round number, so that a point more for the best does not move every bar.
+  const span = Math.ceil(decidingOf(best, shared) / 50) * 50;
   const active = link.picked === '' ? -1 : places.indexOf(namesOf(matrix).indexOf(link.picked));
   const column = Math.min(wanted, filters.length + 1);
   const why = useInView(active < 0 ? '' : `${link.picked} ${column}`);
@@ -98,7 +100,7 @@ export const Matrix = memo(function Matrix({
           <ScoreBar
             score={row.score}
             shared={shared}
-            best={decidingOf(best, shared)}
+            best={span}
             outlined={outlined}
             tie={isTied(matrix, row) ? words.tie : ''}
           />
