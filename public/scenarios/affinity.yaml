@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: affinity
-  title: { en: Must or prefer, ko: 반드시 또는 되도록 }
+  title: { en: "Affinity: must or prefer", ko: "어피니티: 반드시 또는 되도록" }
   summary:
     en: “Required” filters, “preferred” scores. Running pods are left where they are.
     ko: required는 걸러 내고 preferred는 점수를 줘요. 이미 도는 파드는 그대로 둬요.
@@ -188,6 +188,9 @@ closing:
   challenge:
     en: Delete the pod `must`. Where does its replacement go?
     ko: "`must`를 지워 보세요. 새로 만들면 어디로 갈까요?"
+  because:
+    en: "A replacement is a new pod. Its rule is read anew, against the labels of now."
+    ko: "대체 파드는 새 파드예요. 지금의 라벨을 놓고 규칙을 다시 읽어요."
   deeds:
     - label: { en: Delete the pod, ko: must 지우기 }
       actions:

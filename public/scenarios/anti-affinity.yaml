@@ -140,6 +140,9 @@ closing:
   challenge:
     en: Now change the image. Why does the update never end?
     ko: 이제 이미지를 바꿔 보세요. 업데이트가 왜 끝나지 않을까요?
+  because:
+    en: "Here an old pod may go only when a new one is ready, and no new one may stand beside an old one."
+    ko: "여기서는 새 파드가 준비돼야 옛 파드가 나갈 수 있는데, 새 파드는 옛 파드 옆에 설 수 없어요."
   deeds:
     # kubernetes#116891: one pod more, none may be missing, and there is no fourth node.
     - label: { en: Change the image, ko: 이미지 바꾸기 }

@@ -158,6 +158,9 @@ closing:
   challenge:
     en: "One CPU is left. What if both schedulers give it away at once?"
     ko: "하나 남은 CPU를 두 스케줄러가 동시에 내주면 어떻게 될까요?"
+  because:
+    en: "Schedulers do not ask each other. The kubelet has the last word: it refuses what does not fit."
+    ko: "스케줄러끼리는 서로 묻지 않아요. 마지막 판단은 kubelet이 해서, 안 맞는 파드는 거절해요."
   deeds:
     - label: { en: "One pod for each, at once", ko: "동시에 파드 하나씩 주기" }
       actions:

@@ -114,10 +114,10 @@ lesson:
     show: [nodes, waiting, needs, asked]
     lasts: 3s
     clauses:
-      - en: The scheduler asks each node
+      - en: The scheduler checks for each node
         ko: 스케줄러가 노드마다
       - en: whether it can take the pod.
-        ko: 이 파드를 받을 수 있는지 물어요.
+        ko: 이 파드를 받을 수 있는지 따져 봐요.
         when: { moment: chosen }
     noteRef: S1
     ask:
@@ -141,8 +141,8 @@ lesson:
     show: [nodes, waiting, needs, verdicts]
     lasts: 4500ms
     clauses:
-      - en: Every node that refuses says why.
-        ko: 거절하는 노드는 이유를 말해요.
+      - en: It notes why each node is out.
+        ko: 빠지는 노드마다 이유를 적어 둬요.
       - en: Those that remain are the feasible nodes.
         ko: 남은 노드가 피지블 노드예요.
         when: { moment: chosen, plus: 10us }
@@ -181,7 +181,7 @@ lesson:
       options:
         - text: { en: It gets the largest node, ko: 가장 큰 노드로 가요 }
           if: { at: end, path: pods.scheduled, equals: 5 }
-          because: { en: A filter never gives way., ko: 필터는 양보하지 않아요. }
+          because: { en: Even that one is too small., ko: 그 노드도 너무 작아요. }
         - text: { en: It is deleted, ko: 지워져요 }
           if: { at: end, path: pods.total, equals: 4 }
           because:
@@ -208,6 +208,9 @@ closing:
   challenge:
     en: Add one node on which it fits.
     ko: 이 파드가 들어갈 노드를 하나 넣어 보세요.
+  because:
+    en: "A waiting pod is tried again when a node joins. Its whole request must fit on one node."
+    ko: "노드가 들어오면 기다리던 파드를 다시 시도해요. request 전부가 한 노드에 들어가야 해요."
   deeds:
     - label: { en: Add a node with 4 CPU, ko: CPU 4개 노드 넣기 }
       at: 13s

@@ -154,6 +154,9 @@ closing:
   challenge:
     en: "Fill zone b, and make the preference a requirement."
     ko: "존 b를 채우고 바람을 필수로 바꿔 보세요."
+  because:
+    en: "A requirement is a filter. The pod waits rather than run in another zone."
+    ko: "필수 조건은 필터예요. 파드는 다른 존에서 도느니 기다려요."
   deeds:
     - label: { en: "Zone b on, full, and required", ko: "존 b를 켜서 채우고 필수로 하기" }
       actions:

@@ -166,6 +166,9 @@ closing:
   challenge:
     en: Take the label `disk=ssd` off its node. Does `db` move?
     ko: node-3에서 `disk=ssd`를 떼 보세요. `db`가 옮겨 갈까요?
+  because:
+    en: "A nodeSelector is read when a pod is placed. It never moves a running pod."
+    ko: "nodeSelector는 배치할 때 읽어요. 돌고 있는 파드를 옮기지는 않아요."
   deeds:
     - label: { en: Take the label off, ko: 라벨 떼기 }
       actions:

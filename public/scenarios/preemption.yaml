@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: preemption
-  title: { en: Making room, ko: 자리 만들기 }
+  title: { en: Preemption makes room, ko: 선점으로 자리 만들기 }
   summary:
     en: If nothing is free, an important pod may displace a less important one.
     ko: 빈자리가 없으면 중요한 파드가 덜 중요한 파드를 밀어낼 수 있어요.
@@ -169,6 +169,9 @@ closing:
   challenge:
     en: "Send another `pay`, with `preemptionPolicy: Never`. Does anybody leave?"
     ko: "`preemptionPolicy: Never`인 `pay`를 하나 더 보내 보세요. 누가 나갈까요?"
+  because:
+    en: "Such a pod goes to the front of the queue, but displaces nobody."
+    ko: "이런 파드는 큐의 앞에 서지만 아무도 밀어내지 않아요."
   deeds:
     - label: { en: Send it, ko: 보내기 }
       actions:

@@ -193,6 +193,9 @@ closing:
   challenge:
     en: "Give every pod the request it really uses. How much becomes free?"
     ko: "파드마다 실제로 쓰는 만큼만 요청하게 해 보세요. 자리가 얼마나 날까요?"
+  because:
+    en: "Free means not requested. Smaller requests make room, though nobody uses less."
+    ko: "빈자리란 request되지 않은 자리예요. 덜 쓰지 않아도 request를 줄이면 자리가 나요."
   deeds:
     - label: { en: "Replace the three large ones", ko: "큰 파드 셋 바꾸기" }
       actions:

@@ -124,8 +124,8 @@ lesson:
             ko: 자리가 많은 node-1
           if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
           because:
-            en: Room is one voice of several.
-            ko: 자리는 여러 목소리 중 하나예요.
+            en: The points for the image count as well.
+            ko: 이미지 점수도 함께 더해요.
         - text:
             en: node-2, with the image
             ko: 이미지가 있는 node-2
@@ -201,6 +201,9 @@ closing:
   challenge:
     en: At which weight does it tip?
     ko: 가중치가 얼마일 때 뒤집힐까요?
+  because:
+    en: "Weights stand in the scheduler's configuration. Between equal sums it draws lots."
+    ko: "가중치는 스케줄러 설정에 적혀 있어요. 합이 같으면 제비를 뽑아요."
   deeds:
     - label: { en: Room × 1, ko: 자리 × 1 }
       at: 16s

@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: taints
-  title: { en: Three effects, ko: 세 가지 taint }
+  title: { en: A taint's three effects, ko: 세 가지 taint }
   summary:
     en: NoSchedule stops newcomers, PreferNoSchedule only discourages them. NoExecute also evicts.
     ko: NoSchedule은 새 파드를 막고 PreferNoSchedule은 말리기만 해요. NoExecute는 내보내기까지 해요.
@@ -204,6 +204,9 @@ closing:
   challenge:
     en: Take the taint off when half the time is over. Does `b` still go?
     ko: 시간이 절반 지났을 때 테인트를 떼 보세요. `b`는 그래도 떠날까요?
+  because:
+    en: "When a NoExecute taint goes, its countdowns are called off. Who was evicted stays gone."
+    ko: "NoExecute 테인트가 없어지면 카운트다운도 취소돼요. 이미 나간 파드는 돌아오지 않아요."
   deeds:
     - label: { en: Go back and take it off, ko: 되돌아가서 떼기 }
       at: 58s

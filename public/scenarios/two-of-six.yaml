@@ -177,6 +177,9 @@ closing:
   challenge:
     en: "Let the pods tolerate the taint instead."
     ko: "대신 파드가 테인트를 견디게 해 보세요."
+  because:
+    en: "A toleration opens the node. Once it has pods, the others may have more."
+    ko: "톨러레이션이 그 노드를 열어요. 거기에 파드가 생기면 다른 노드도 더 받을 수 있어요."
   deeds:
     - label: { en: "Add the toleration", ko: "톨러레이션 넣기" }
       actions:

@@ -177,6 +177,9 @@ closing:
   challenge:
     en: "Turn zone a off and wait a minute. Do replacements start?"
     ko: "존 a를 끄고 일 분쯤 기다려 보세요. 대체 파드가 뜰까요?"
+  because:
+    en: "A dark zone still counts, with no pods. The others may be only one ahead of it."
+    ko: "꺼진 존도 파드 0개로 세어요. 다른 존은 그보다 하나만 앞설 수 있어요."
   deeds:
     - label: { en: "Turn zone a off", ko: "존 a 끄기" }
       actions: [{ do: power, zone: a, to: "off" }]

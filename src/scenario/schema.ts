@@ -356,6 +356,7 @@ const closing = v.strictObject({
   note: noteCode,
   card: bilingual,
   challenge: bilingual,
+  because: v.optional(v.nullable(bilingual), null),
   deeds: v.optional(
     v.pipe(
       v.array(

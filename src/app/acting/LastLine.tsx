@@ -10,7 +10,7 @@ import { clientOf } from '../../store/selectors';
 import { printDuration, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { goTo } from '../inspector/walking';
-import { tellDone } from './branchTexts';
+import { endsWithButton, tellDone } from './branchTexts';
 import { texts } from './texts';
 
 const SECOND = 1_000_000;
@@ -21,7 +21,9 @@ export function LastLine() {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const obstacle = useOrreryState(obstacleToActing);
   const now = useOrreryState(({ instant }) => instant.at);
-  if (obstacle === 'none') return <Newest now={now} />;
+  // A lesson's task is meant to be played to the end.
+  const isTask = useOrreryState(endsWithButton);
+  if (obstacle === 'none' || (obstacle === 'end' && isTask)) return <Newest now={now} />;
   return (
     <p className="last-line" data-obstacle={obstacle}>
       {words.obstacle[obstacle]}

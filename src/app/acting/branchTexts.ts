@@ -1,6 +1,6 @@
 import { withParticle } from '../../components/korean';
 import { type Action, tellActions } from '../../components/list';
-import { canonicalJson } from '../../kernel/json';
+import { canonicalJson, isSameJson } from '../../kernel/json';
 import type { Scenario, UserAction } from '../../scenario/types';
 import type { Branch, Deed } from '../../store/branches';
 import type { State } from '../../store/store';
@@ -115,6 +115,12 @@ type Buttons = NonNullable<Scenario['closing']>['deeds'] | undefined;
 /** Those of the lesson's challenge. */
 export function buttonsOf({ run }: State): Buttons {
   return run?.input.scenario.closing?.deeds;
+}
+
+/** Whether the last thing done in this run is what one of them does. */
+export function endsWithButton(state: State): boolean {
+  const last = state.run?.input.actions.at(-1)?.action;
+  return buttonsOf(state)?.some(({ actions }) => isSameJson(actions.at(-1), last)) === true;
 }
 
 /** What a button did goes by the button's words: whoever let a node join has not heard of `restart`. */

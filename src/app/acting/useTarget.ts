@@ -33,7 +33,9 @@ export function useTarget(): {
 
 /** The scheduler's board is what one looks at. */
 export function useIsAtBoard(): boolean {
-  return useOrreryState((state) => stagedPanels(state)[0]?.name === 'scheduler');
+  return useOrreryState((state) =>
+    ['scheduler', 'placement'].includes(stagedPanels(state)[0]?.name ?? ''),
+  );
 }
 
 /** What can be done to an entity now. */
