@@ -37,7 +37,10 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
   // No way to the numbers stands in the corner here.
   const y = paper.width < NARROW || layers.ever.has('use') ? 0 : -48;
   const room = { x: 2, y, width: paper.width - 4, height: paper.height - y };
-  const marks = layoutPlacement({ ...layers, instant, room, lang, selection });
+  // What only travels would lie on its pod.
+  const marks = layoutPlacement({ ...layers, instant, room, lang, selection }).filter(
+    ({ via }) => via === undefined,
+  );
   function onSelect(id: string | null): void {
     setSelection(id);
     if (id !== null && /^(pod|node)\//.test(id)) select(store, { kind: 'entity', id });
