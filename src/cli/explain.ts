@@ -36,6 +36,7 @@ import {
   sayRemedy,
   sayReplicas,
   sayTail,
+  sayUnadvised,
   wantsFullDump,
 } from '../components/scheduler/pending/pendingWords';
 import { type Replicas, replicasOf } from '../components/scheduler/pending/remedies';
@@ -148,22 +149,36 @@ function asText(found: Diagnosis, replicas: Replicas, release: Release): string 
     typeof one !== 'string' && one.of === 'filter' ? one : [],
   );
   const step = sayFirstStep(found, 'en');
-  const told = (changes: readonly Change[]) =>
-    changes
-      .flatMap((one) => [sayChange(one, 'en')[1], ...one.diff, ...one.commands])
+  const printed = new Set<string>();
+  // The ways of a row differ in their nodes alone: each has its own command.
+  const told = (ways: readonly (readonly Change[])[]) =>
+    (ways[0] ?? [])
+      .flatMap((change, i) => {
+        const all = ways.slice(0, SHOWN).flatMap((way) => way[i] ?? []);
+        const lines = [
+          ...new Set(all.map((one) => sayChange(one, 'en')[1])),
+          ...change.diff,
+          ...new Set(all.flatMap(({ commands }) => commands)),
+        ];
+        if (printed.has(lines.join())) return `(${sayChange(change, 'en')[0]}: as above)`;
+        printed.add(lines.join());
+        return lines;
+      })
       .map((line) => `      ${line}`);
   const rows = remedies.slice(0, SHOWN).flatMap((row) => {
     const [first] = row;
     if (first === undefined) return [];
-    const or =
-      first.instead.length > 0
-        ? [
-            `    or ${sayRemedy({ ...first, changes: first.instead }, 'en')}`,
-            ...told(first.instead),
-          ]
-        : [];
     const head = `  ${some(row.map(({ node }) => node))}: ${sayRemedy(first, 'en')}`;
-    return feasible.length > 0 ? [head] : [head, ...told(first.changes), ...or];
+    if (feasible.length > 0) return head;
+    const lines = [head, ...told(row.map(({ changes }) => changes))];
+    if (first.instead.length === 0) return lines;
+    const titleOf = (changes: readonly Change[]) => sayRemedy({ ...first, changes }, 'en');
+    const or = titleOf(first.instead);
+    return [
+      ...lines,
+      `    or ${or}`,
+      ...told(row.map(({ instead }) => instead).filter((way) => titleOf(way) === or)),
+    ];
   });
   const rest = remedies.slice(SHOWN).flat().length;
   const next = replicas.count > 0 ? replicas.next : null;
@@ -187,6 +202,7 @@ function asText(found: Diagnosis, replicas: Replicas, release: Release): string 
       ...rows,
       ...(rest > 0 ? [`  ${rest} more need larger changes`] : []),
     ],
+    [sayUnadvised(found, 'en')].filter(Boolean),
     countsReplicas(found) && [
       sayReplicas(replicas, 'en'),
       ...(next ? [`${words.next} ${next.message}`] : []),

@@ -18,6 +18,7 @@ import {
   sayNotes,
   sayRemedy,
   sayReplicas,
+  sayUnadvised,
   wantsFullDump,
 } from '../../components/scheduler/pending/pendingWords';
 import type { Remedy } from '../../components/scheduler/pending/remedies';
@@ -47,7 +48,7 @@ export function DumpView({ summary }: { readonly summary: Summary }) {
 }
 
 function Pods({ summary: { pods } }: { readonly summary: Summary }) {
-  const { lang, words } = useWords();
+  const { lang, words, answers } = useWords();
   const { picked, pick, diagnosis } = useDesk();
   const [query, setQuery] = useState('');
   const waiting = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
@@ -71,7 +72,7 @@ function Pods({ summary: { pods } }: { readonly summary: Summary }) {
         onKeyDown={({ key }) => key === 'Enter' && found[0] && pick(found[0].key)}
       />
       <ul>
-        {list.shown.map(({ key, name, reason, state: glanced }) => {
+        {list.shown.map(({ key, name, reason, isTooLarge, state: glanced }) => {
           const state = diagnosis?.key === key ? diagnosis.state : glanced;
           return (
             <li key={key}>
@@ -82,7 +83,9 @@ function Pods({ summary: { pods } }: { readonly summary: Summary }) {
                   {reason &&
                   reason.id !== 'unknown' &&
                   (state === 'unschedulable' || state === 'refused')
-                    ? meaningOf(reason, lang).title
+                    ? isTooLarge
+                      ? answers.larger
+                      : meaningOf(reason, lang).title
                     : state && words.states[state]}
                 </span>
               </button>
@@ -105,7 +108,7 @@ function Answer({
   readonly view: View;
   readonly onView: (view: View) => void;
 }) {
-  const { lang, words } = useWords();
+  const { lang, words, answers } = useWords();
   const { review, remedies, message, state } = found;
   const link = useLink(review.wording);
   const node =
@@ -136,6 +139,11 @@ function Answer({
         ) : (
           <div className="wp-board">
             {message !== '' && <FailedMessage wording={review.wording} link={link} />}
+            {found.gaps.includes('volumes') && (
+              <p className="wp-unchecked">
+                <b>{answers.withoutVolumes}</b>
+              </p>
+            )}
             <Matrix review={review} link={link} lang={lang} height={message === '' ? 260 : 300} />
           </div>
         )}
@@ -298,6 +306,7 @@ function Remedies({
   const { lang, words } = useWords();
   const { remedies: rows, feasible, review } = found;
   const step = sayFirstStep(found, lang);
+  const unadvised = sayUnadvised(found, lang);
   const list = useFirst(rows, 7);
   const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -322,15 +331,12 @@ function Remedies({
       <div aria-live="polite" ref={card}>
         {own ? (
           <Card remedy={own} />
+        ) : unadvised ? (
+          <p>{unadvised}</p>
         ) : rows.length === 0 ? (
-          <p>
-            {feasible.length < review.nodes.length
-              ? words.asking
-              : found.state !== 'refused' && words.allTake}
-          </p>
+          <p>{feasible.length < review.nodes.length ? words.asking : words.allTake}</p>
         ) : (
-          node !== '' &&
-          found.state !== 'refused' && <p className="wp-card">{words.noChange(node)}</p>
+          node !== '' && <p className="wp-card">{words.noChange(node)}</p>
         )}
       </div>
       <ul>

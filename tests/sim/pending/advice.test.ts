@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { explain } from '../../../src/cli/explain';
 import { listPods } from '../../../src/components/scheduler/pending/diagnosis';
-import { dumpOf, node, pod } from './dumps';
+import { ask, dumpOf, node, pod } from './dumps';
 
 function told(objects: readonly object[], more = '') {
   const said = { out: '', err: '' };
@@ -112,6 +112,61 @@ test('the list gives the reason of the nearest node', () => {
   expect(reasons).toEqual(['taints', 'unwell']);
   const heir = pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' });
   expect(listPods(dumpOf([...nodes, heir, leaving]))[0]?.state).toBe('nominated');
+});
+
+const single = { ...node('one'), status: { capacity: { cpu: 4, pods: 1 } } };
+const ownedBy = (kind: string) => ({ ownerReferences: [{ kind, name: 'o', controller: true }] });
+const nodeSelectorTerms = [
+  { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['one'] }] },
+];
+const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
+const daemon = dumped(
+  'Pod',
+  'web',
+  pod('web', '1', { affinity: { nodeAffinity } }),
+  ownedBy('DaemonSet'),
+);
+
+test.each([
+  ['no pod to move', { priority: 2_000_000_000 }, {}],
+  ['no pod to move', {}, { annotations: { 'kubernetes.io/config.mirror': 'x' } }],
+  ['no pod to move', {}, ownedBy('DaemonSet')],
+  ['Its owner makes', {}, ownedBy('ReplicaSet')],
+  ['gone for good', {}, {}],
+])("a DaemonSet's pod hears of its own node alone: %s (%#)", (words, spec, metadata) => {
+  const { out, headline } = told([
+    single,
+    daemon,
+    dumped('Pod', 'r', pod('r', '1', { ...spec, nodeName: 'one' }), metadata),
+  ]);
+  expect(headline).toContain('limit of 1 pod');
+  expect(out).toContain(words);
+  expect(out).not.toMatch(/do without|replica/);
+});
+
+const ARCH = 'kubernetes.io/arch';
+const labelled = node('w1', {}, { [ARCH]: 'amd64', pool: 'general' });
+
+// biome-ignore format: a table
+test.each([
+  [/w1: delete r to free host port 80.*default r\n.*w2: delete s .*default s\n/s, [pod('web', '', { ...port, hostNetwork: true }), running, node('w2'), pod('s', '', { ...port, nodeName: 'w2' })]],
+  [/uncordon shut\s+kubectl uncordon w1/, [pod('web', '1'), node('w1', { unschedulable: true })]],
+  [/No node has pool=genral \(there is: general\); did you mean general/, [labelled, pod('web', '1', { nodeSelector: { pool: 'genral' } })]],
+  [/no arm64 node.*last resort: the node is amd64.*fits as it is\./s, [labelled, pod('web', '1', { nodeSelector: { [ARCH]: 'arm64' } })]],
+  [/names no class, and there is no default(?!(.*emptyDir: ){2})/s, [user, dumped('PersistentVolumeClaim', 'data')]],
+])('the advice reads %s', (words, objects) => {
+  expect(told(objects).out).toMatch(words);
+});
+
+test('a recorded reason that cannot be checked leaves no change and no winner', () => {
+  const waiting = heard('1 node(s) had volume node affinity conflict');
+  for (const some of [[...nodes, node('w2')], nodes.slice(1)])
+    expect(ask([...some, waiting])).toMatchObject({ remedies: [], review: { tied: [] } });
+});
+
+test('the list tells too large from too full', () => {
+  const listed = listPods(dumpOf([node('w1'), leaving, pod('a', '500'), pod('b', '1')]));
+  expect(listed.slice(0, 2).map(({ isTooLarge }) => isTooLarge)).toEqual([true, false]);
 });
 
 const written = readFileSync(new URL('writtenConfig.yaml', import.meta.url), 'utf8');

@@ -195,6 +195,16 @@ describe('the smallest change', () => {
     ]);
   });
 
+  test('corrects a slip in a selector or a term', () => {
+    const nodeSelectorTerms = [
+      { matchExpressions: [{ key: 'pool', operator: 'In', values: ['genral'] }] },
+    ];
+    const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
+    const nodes = [node('n1'), node('n2', {}, { pool: 'general' })];
+    for (const spec of [{ nodeSelector: { pool: 'genral' } }, { affinity: { nodeAffinity } }])
+      expect(rows(mended([...nodes, pod('web', '1', spec)]))[0]).toBe('n2: write pool=general');
+  });
+
   test('lets no name run in a shell', () => {
     expect(kubectl('uncordon', "a';$(b)")).toBe("kubectl uncordon 'a'\\'';$(b)'");
   });

@@ -3,7 +3,9 @@ import { milliValueOf } from '../../../kube/quantity';
 import {
   classOf,
   defaultClassIn,
+  namedClassOf,
   type PersistentVolume,
+  type PersistentVolumeClaim,
   type StorageClass,
 } from '../../../kube/storage';
 import type { Pod } from '../../../kube/types';
@@ -18,7 +20,14 @@ import { yamlLines } from './dumpText';
 import { diffOf, editOf, kubectl } from './edits';
 import { recognise } from './failedLine';
 import { HURDLES, REASONS, type Recognised } from './knownReasons';
-import { containersOf, isNotMeantFor, printRule, sortOfTaint } from './menders';
+import {
+  absentLabels,
+  containersOf,
+  isNotMeantFor,
+  ownNodeOf,
+  printRule,
+  sortOfTaint,
+} from './menders';
 import type { Search } from './remedies';
 
 /**
@@ -27,7 +36,7 @@ import type { Search } from './remedies';
  */
 export interface Cause {
   // biome-ignore format: a row
-  readonly type: 'noClaim' | 'noClass' | 'unbound' | 'noVolume' | 'unfit' | 'excluded' | 'unoffered' | 'tooLarge' | 'unit' | 'nobody' | 'closed';
+  readonly type: 'noClaim' | 'noClass' | 'unbound' | 'noVolume' | 'unfit' | 'excluded' | 'unoffered' | 'tooLarge' | 'unit' | 'nobody' | 'closed' | 'classless' | 'noLabel' | 'platform' | 'podLimit' | 'nodeGone';
   /** What its sentences name. */
   readonly values: Values;
   /** To copy: a diff, a manifest or commands. */
@@ -43,8 +52,14 @@ export function causeOf(dump: Dump, search: Search, review: Review): Cause | nul
   const { nodes } = review;
   if (review.refused !== null) return ofClaim(dump, search.pod, review.refused);
   if (nodes.every((one) => says(one, 'enforced'))) return cause('excluded', {});
+  const own = ownNodeOf(search.pod);
+  if (own !== '') return ofOwnNode(own, nodes);
   return (
-    ofVolume(dump, review) ?? ofSize(review) ?? ofCompany(search, nodes) ?? ofClosed(search, nodes)
+    ofVolume(dump, review) ??
+    ofSize(review) ??
+    ofLabel(search) ??
+    ofCompany(search, nodes) ??
+    ofClosed(search, nodes)
   );
 }
 
@@ -92,6 +107,23 @@ function ofClaim(dump: Dump, pod: Pod, { reasons, operands }: PluginRefusal): Ca
   if (id !== 'unbound') return null;
   const values = operands.find(({ why }) => why === 'noClass') ?? operands[0] ?? {};
   const look = [describing(pod, values.claim)];
+  const claim = allOf<PersistentVolumeClaim>(dump.objects, 'PersistentVolumeClaim').find(
+    ({ metadata }) => metadata.name === values.claim && metadata.namespace === namespace,
+  );
+  // A default class would have been written into the claim, since 1.26 also afterwards.
+  if (
+    claim &&
+    !claim.spec.volumeName &&
+    namedClassOf(claim) === undefined &&
+    !defaultClassIn(classes)
+  )
+    return cause(
+      'classless',
+      { ...values, others: few(names) },
+      usual
+        ? diffOf([editOf(claim, ['spec', 'storageClassName'], usual)])
+        : [kubectl('get', 'sc'), ...look],
+    );
   // Volumes that are made by hand may share a class that is only a name.
   if (
     values.why !== 'noClass' ||
@@ -132,14 +164,45 @@ function ofVolume(dump: Dump, { pod, nodes }: Review): Cause | null {
   return cause(hasVolumeOf(dump, values.class) ? 'unfit' : 'noVolume', { ...values, size }, lines);
 }
 
-function ofSize({ pod, nodes }: Review): Cause | null {
+function ofOwnNode(node: string, nodes: readonly Verdict[]): Cause | null {
+  const own = nodes.find(({ name }) => name === node);
+  if (own === undefined) return cause('nodeGone', { node });
+  const full = operandsOf(own, 'NodeResourcesFit').find(({ resource }) => resource === 'pods');
+  return full ? cause('podLimit', { node, most: Number(full.allocatable) }) : null;
+}
+
+function ofLabel({ pod, snapshot }: Search): Cause | null {
+  const [absent] = absentLabels(pod, snapshot);
+  if (absent === undefined) return null;
+  const { key, values, there, isPlatform, near } = absent;
+  const said = {
+    key: shortKey(key),
+    value: values.join('|'),
+    others: few(there),
+    near: near ?? '',
+  };
+  return {
+    ...cause(isPlatform && there.length > 0 ? 'platform' : 'noLabel', said),
+    nodes: snapshot.order.filter(
+      (name) => near && snapshot.nodes.get(name)?.node?.metadata.labels?.[key] === near,
+    ),
+  };
+}
+
+/** A request that none of them could meet even when empty. */
+function beyondAll(nodes: readonly Verdict[]): Values | undefined {
   const beyond = nodes.map((one) =>
     operandsOf(one, 'NodeResourcesFit').filter(
       ({ request, allocatable }) => Number(request) > Number(allocatable),
     ),
   );
   const short = shared(beyond, 'resource');
-  if (short === undefined || short.resource === 'pods') return null;
+  return short?.resource === 'pods' ? undefined : short;
+}
+
+function ofSize({ pod, nodes }: Review): Cause | null {
+  const short = beyondAll(nodes);
+  if (short === undefined) return null;
   const resource = String(short.resource);
   const most = Math.max(...nodes.map(({ allocatable }) => allocatable[resource] ?? 0));
   const values = {
@@ -216,7 +279,7 @@ function ofClosed(search: Search, nodes: readonly Verdict[]): Cause | null {
 }
 
 /** What the nodes say that come nearest to taking it. For a list of pods: remedies would take too long. */
-export function nearestReason(search: Search): Recognised | null {
+export function glance(search: Search): { reason: Recognised | null; isTooLarge: boolean } {
   const { profile, pod, snapshot } = search;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter ?? plugin.filter)
@@ -225,6 +288,17 @@ export function nearestReason(search: Search): Recognised | null {
     name,
     refusals: filters.flatMap((ask) => ask(snapshot.nodes.get(name) as NodeInfo) ?? []), // the order names no others
   }));
+  const own = ownNodeOf(pod);
+  return {
+    reason: nearestReason(
+      search,
+      nodes.filter(({ name }) => own === '' || name === own),
+    ),
+    isTooLarge: Number(beyondAll(nodes)?.allocatable) > 0,
+  };
+}
+
+function nearestReason(search: Search, nodes: readonly Verdict[]): Recognised | null {
   const closed = ofClosed(search, nodes)?.nodes;
   const distances = nodes.map((one) => {
     if (closed?.includes(one.name)) return 0;
@@ -233,7 +307,7 @@ export function nearestReason(search: Search): Recognised | null {
     );
     const losesData = one.refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin));
     const resorts = [hasNone, losesData, taintAgainst(search, one)?.isForOthers].filter(Boolean);
-    return resorts.length * filters.length + one.refusals.length;
+    return resorts.length * search.profile.length + one.refusals.length;
   });
   const least = Math.min(...distances);
   const near = nodes.filter((_, i) => distances[i] === least);

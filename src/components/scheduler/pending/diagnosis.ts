@@ -17,11 +17,11 @@ import { textOf } from '../sim/fitError';
 import { priorityOf } from '../sim/nodeCache';
 import { profileOf } from '../sim/profile';
 import type { Review, Snapshot } from '../types';
-import { type Cause, causeOf, few, nearestReason } from './commonCause';
+import { type Cause, causeOf, few, glance } from './commonCause';
 import { allOf, type Dump, finished, hasLostObjects, isByHand, isListed, type Work } from './dump';
 import { readLine, recognise } from './failedLine';
 import { type Hurdle, REASONS, type Recognised } from './knownReasons';
-import { claimNameOf } from './menders';
+import { claimNameOf, ownNodeOf } from './menders';
 import { type Remedy, remediesFor, rowsOf, type Search } from './remedies';
 
 /** Why one pod of a dump waits, or that it does not; plain data. */
@@ -43,6 +43,10 @@ export interface Diagnosis {
     readonly differs: 'no' | 'inWords' | 'yes';
   } | null;
   readonly cause: Cause | null;
+  /** Of a DaemonSet's pod, which is of use on no other; else ''. */
+  readonly ownNode: string;
+  /** Its recorded reason could not be checked: any change or winner would be a guess. */
+  readonly isWithheld: boolean;
   /** It is in the cluster, and no scheduler has written a word on it. */
   readonly isUnseen: boolean;
   /** The dump has the kinds that only the long command brings: asking for that again would add nothing. */
@@ -133,6 +137,7 @@ export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagn
 }
 
 export function* withRemedies(found: Diagnosis, search: Search): Work<Diagnosis> {
+  if (found.isWithheld) return found;
   const remedies = yield* remediesFor(search, found.review);
   const first = new Set(found.cause?.nodes);
   const rank = ({ node, stuck }: Remedy) => Number(stuck !== null || !first.has(node));
@@ -152,12 +157,28 @@ export function examine(dump: Dump, pod: Pod, search: Search): Diagnosis {
   const message = review.nodes.length === 0 ? '' : textOf(review.wording);
   const said = recordedOf(pod);
   const promised = state === 'nominated' ? pod.status.nominatedNodeName : review.preemption?.node;
+  const isWithheld =
+    state === 'refused' ||
+    (state === 'unschedulable' &&
+      gaps.includes('volumes') &&
+      recordedReasons(pod).some(({ id }) =>
+        HIDDEN.volumes?.some((one) => one === REASONS[id].hurdle),
+      ));
   return {
     key: keyOf(pod),
     state,
     node: state === 'refused' ? '' : pod.spec.nodeName || promised || review.node,
     detail: unchecked && state === 'refused' ? unchecked.reason : detailOf(dump, pod, state),
-    review,
+    review: isWithheld
+      ? {
+          ...review,
+          node: '',
+          tied: [],
+          nodes: review.nodes.map((one) => ({ ...one, score: null })),
+        }
+      : review,
+    ownNode: ownNodeOf(pod),
+    isWithheld,
     feasible,
     message,
     recorded:
@@ -429,6 +450,8 @@ export interface Listed {
   readonly state: PodState | null;
   /** What refuses it on the nearest nodes, or in its own condition. */
   readonly reason: Recognised | null;
+  /** No node would have room even when empty. */
+  readonly isTooLarge?: boolean;
 }
 
 /** Each costs a search; the others are looked into when they are picked. */
@@ -454,8 +477,8 @@ export function listPods(dump: Dump): readonly Listed[] {
     }
     if (pod.status.nominatedNodeName && examine(dump, pod, search).state === 'nominated')
       return { ...line, state: 'nominated' };
-    const reason = refused ? recognise(refused.reasons.join(', ')) : nearestReason(search);
-    return { ...line, state: 'unschedulable', reason };
+    const why = refused ? { reason: recognise(refused.reasons.join(', ')) } : glance(search);
+    return { ...line, state: 'unschedulable', ...why };
   });
   const rank = ({ isWaiting, state }: Listed) =>
     isWaiting

@@ -12,6 +12,7 @@ import type {
   Taint,
 } from '../../../kube/types';
 import type { Values } from '../../explanation';
+import { nearest } from '../../suggest';
 import { printAmount, shortKey } from '../refusalWords';
 import type { ByPlugin } from '../schedulerConfig';
 import { priorityOf, withoutPod } from '../sim/nodeCache';
@@ -26,7 +27,7 @@ import { recognise } from './failedLine';
 
 export interface Change {
   // biome-ignore format: a row
-  readonly type: 'uncordon' | 'tolerate' | 'recover' | 'label' | 'unselect' | 'accept' | 'port' | 'less' | 'without' | 'move' | 'honor' | 'minDomains' | 'skew' | 'anyway' | 'near' | 'apart' | 'theirs' | 'volume';
+  readonly type: 'uncordon' | 'tolerate' | 'recover' | 'label' | 'respell' | 'unselect' | 'accept' | 'port' | 'less' | 'without' | 'move' | 'honor' | 'minDomains' | 'skew' | 'anyway' | 'near' | 'apart' | 'theirs' | 'volume';
   readonly of: 'pod' | 'cluster';
   /** What its sentence names. */
   readonly values: Values;
@@ -61,7 +62,8 @@ export interface Refused {
 export const MENDERS: ByPlugin<'filter', ((refused: Refused) => Change | null) | null> = {
   NodeUnschedulable: uncordon,
   TaintToleration: tolerate,
-  NodeAffinity: (refused) => (refused.prefersLabel ? label(refused) : null) ?? accept(refused),
+  NodeAffinity: (refused) =>
+    respell(refused) ?? (refused.prefersLabel ? label(refused) : null) ?? accept(refused),
   NodePorts: freePort,
   NodeResourcesFit: makeRoom,
   VolumeRestrictions: (refused) =>
@@ -143,36 +145,97 @@ const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 /** They say what a machine is and where; writing others changes neither. */
 const FACT = /^(metadata\.name$|((beta|node|topology|failure-domain\.beta)\.)?kubernetes\.io\/)/;
 
-function label({ node, refusal }: Refused): Change | null {
+/** An image is built for these. */
+const PLATFORM = /^(beta\.)?kubernetes\.io\/(os|arch)$/;
+
+/** Labels that the pod cannot do without and no node has, each with the values that there are. */
+export function absentLabels({ spec }: Pod, snapshot: Snapshot) {
+  const terms = spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
+  const term = ['spec', 'affinity', 'nodeAffinity', REQUIRED, 'nodeSelectorTerms', 0];
+  const wishes: { key: string; values: readonly string[]; path: Path }[] = [
+    ...Object.entries(spec.nodeSelector ?? {}).map(([key, value]) => ({
+      key,
+      values: [value],
+      path: ['spec', 'nodeSelector', key],
+    })),
+    // Of alternatives none is needed.
+    ...((terms.length === 1 && terms[0]?.matchExpressions) || []).flatMap(
+      ({ key, operator, values = [] }, i) =>
+        operator === 'In'
+          ? { key, values, path: [...term, 'matchExpressions', i, 'values', 0] }
+          : [],
+    ),
+  ];
+  return wishes.flatMap((wish) => {
+    const { key, values } = wish;
+    const there = valuesOf(snapshot, key);
+    if (values.some((one) => there.includes(one))) return [];
+    const isPlatform = PLATFORM.test(key);
+    const isNear = (one: string) => nearest(values[0] ?? '', [one]) !== null;
+    const first = isPlatform ? undefined : there.find(isNear);
+    // Where several are near, as zones and hosts are, one of a series is missing: that is no slip.
+    return {
+      ...wish,
+      there,
+      isPlatform,
+      near: first === there.findLast(isNear) ? first : undefined,
+    };
+  });
+}
+
+const labelValues = new WeakMap<Snapshot, Map<string, string[]>>();
+
+function valuesOf(snapshot: Snapshot, key: string): readonly string[] {
+  const known = labelValues.get(snapshot) ?? new Map<string, string[]>();
+  const values =
+    known.get(key) ??
+    [
+      ...new Set(
+        [...snapshot.nodes.values()].flatMap(({ node }) => node?.metadata.labels?.[key] ?? []),
+      ),
+    ].sort();
+  labelValues.set(snapshot, known.set(key, values));
+  return values;
+}
+
+function respell({ pod, node, snapshot }: Refused): Change | null {
+  for (const { key, near, path } of absentLabels(pod, snapshot))
+    if (near !== undefined && near === node.metadata.labels?.[key])
+      return change('respell', { label: shortKey(`${key}=${near}`) }, [editOf(pod, path, near)], {
+        amount: 0,
+      });
+  return null;
+}
+
+function label({ pod, node, snapshot, refusal }: Refused): Change | null {
   const { key, operator, values, has } = refusal.operands[0] ?? {};
   if (typeof key !== 'string' || FACT.test(key) || (operator !== 'In' && operator !== 'Exists'))
     return null;
+  // A slip is not written onto a node.
+  if (absentLabels(pod, snapshot).some((one) => one.key === key && one.near)) return null;
   const [value = ''] = String(values).split(',');
   const words = [`${key}=${value}`, ...(has === undefined ? [] : ['--overwrite'])];
-  return change(
-    'label',
-    { label: `${key}=${value}` },
-    [editOf(node, ['metadata', 'labels', key], value)],
-    {
-      commands: [kubectl('label', 'node', node.metadata.name, ...words)],
-    },
-  );
+  const edit = editOf(node, ['metadata', 'labels', key], value);
+  return change('label', { label: `${key}=${value}` }, [edit], {
+    commands: [kubectl('label', 'node', node.metadata.name, ...words)],
+  });
 }
 
 function accept(refused: Refused): Change | null {
   const { pod, node, refusal } = refused;
   if (recognise(refusal.reasons.join()).id === 'enforced') return label(refused);
   const { name, labels = {} } = node.metadata;
-  const resort = (key: string) => ({
-    isLastResort: /^metadata\.name$|kubernetes\.io\/(os|arch)$/.test(key),
-  });
+  const loosen = (type: Change['type'], key: string, label: string, edit: Edit) =>
+    change(type, { label, ...(PLATFORM.test(key) && { platform: labels[key] ?? '?' }) }, [edit], {
+      isLastResort: key === 'metadata.name' || PLATFORM.test(key),
+    });
   for (const [key, value] of Object.entries(pod.spec.nodeSelector ?? {}))
     if (labels[key] !== value)
-      return change(
+      return loosen(
         'unselect',
-        { label: shortKey(`${key}=${value}`) },
-        [editOf(pod, ['spec', 'nodeSelector', key])],
-        resort(key),
+        key,
+        shortKey(`${key}=${value}`),
+        editOf(pod, ['spec', 'nodeSelector', key]),
       );
   const required = ['spec', 'affinity', 'nodeAffinity', REQUIRED];
   const terms = pod.spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
@@ -194,15 +257,10 @@ function accept(refused: Refused): Change | null {
   const { rule, has, path, isAlone } = first;
   if (rule.operator === 'In' && has !== undefined && rule.key !== 'metadata.name') {
     const edit = editOf(pod, [...path, 'values', rule.values?.length ?? 0], has);
-    return change('accept', { label: shortKey(`${rule.key}=${has}`) }, [edit], resort(rule.key));
+    return loosen('accept', rule.key, shortKey(`${rule.key}=${has}`), edit);
   }
   // An empty term is met by no node, and a term that every node meets makes its alternatives idle.
-  return change(
-    'unselect',
-    { label: printRule(rule) },
-    [editOf(pod, isAlone ? required : path)],
-    resort(rule.key),
-  );
+  return loosen('unselect', rule.key, printRule(rule), editOf(pod, isAlone ? required : path));
 }
 
 export function printRule({ key, operator, values = [] }: Requirement): string {
@@ -218,15 +276,18 @@ export function containersOf({ spec }: Pod) {
 function freePort(refused: Refused): Change | null {
   const { pod, refusal } = refused;
   const port = Number(refusal.operands[0]?.port);
+  const held = { port, holder: `${refusal.operands[0]?.pod} (${refused.info.name})` };
   const edits = containersOf(pod).flatMap(({ container: { ports = [] }, path }) =>
     ports.flatMap(({ hostPort }, i) =>
       hostPort === port ? editOf(pod, [...path, 'ports', i, 'hostPort']) : [],
     ),
   );
-  if (pod.spec.hostNetwork !== true) return change('port', { port }, edits);
+  if (pod.spec.hostNetwork !== true) return change('port', held, edits);
   // On the host's network every port is one of the host.
   const off = editOf(pod, ['spec', 'hostNetwork']);
-  return moveAway(refused) ?? change('port', { port }, [off, ...edits], { isLastResort: true });
+  return (
+    moveAway(refused, { port }) ?? change('port', held, [off, ...edits], { isLastResort: true })
+  );
 }
 
 function makeRoom(refused: Refused): Change | null {
@@ -308,19 +369,45 @@ function highest(from: number, to: number, holds: (value: number) => boolean): n
   return low;
 }
 
+/** SystemCriticalPriority (pkg/apis/scheduling/types.go). */
+const CRITICAL = 2_000_000_000;
+
+/** Static pods and those of a DaemonSet come back to the same node; the cluster needs the critical ones. */
+function isMovable(pod: Pod): boolean {
+  const { ownerReferences = [], annotations = {} } = pod.metadata;
+  return (
+    priorityOf(pod) < CRITICAL &&
+    !('kubernetes.io/config.mirror' in annotations) &&
+    !ownerReferences.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node')
+  );
+}
+
+function isOwnerless({ metadata }: Pod): boolean {
+  return !metadata.ownerReferences?.some(({ controller }) => controller);
+}
+
+/** The node for which a DaemonSet has made this pod; '' = it is no such pod. */
+export function ownNodeOf({ metadata, spec }: Pod): string {
+  if (!metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet')) return '';
+  const [term] = spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
+  return term?.matchFields?.find(({ operator }) => operator === 'In')?.values?.[0] ?? '';
+}
+
 /** All leave that can live elsewhere; then the important and the small come back while there is room. */
-function moveAway({ info, refusal, ask }: Refused): Change | null {
+function moveAway({ info, refusal, ask }: Refused, held: Values = {}): Change | null {
   const resource = String(refusal.operands.at(-1)?.resource);
   const sizeOf = (one: Pod) => requestsOf(one).requests[resource] ?? 0;
   const movable = info.pods
-    .filter(
-      ({ metadata }) =>
-        !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node'),
-    )
-    .sort((a, b) => priorityOf(a) - priorityOf(b) || sizeOf(b) - sizeOf(a));
+    .filter(isMovable)
+    .sort(
+      (a, b) =>
+        Number(isOwnerless(a)) - Number(isOwnerless(b)) ||
+        priorityOf(a) - priorityOf(b) ||
+        sizeOf(b) - sizeOf(a),
+    );
   const isEnough = (gone: readonly Pod[]) => ask([], gone.reduce(withoutPod, info)) === null;
   const alone = movable.find((one) => isEnough([one]));
-  if (alone !== undefined) return moving([alone]);
+  if (alone !== undefined) return moving([alone], held);
   if (!isEnough(movable)) return null;
   let gone = movable.slice(
     0,
@@ -330,17 +417,23 @@ function moveAway({ info, refusal, ask }: Refused): Change | null {
     const fewer = gone.filter((other) => other !== one);
     if (isEnough(fewer)) gone = fewer;
   }
-  return moving(gone);
+  return moving(gone, held);
 }
 
-function moving(pods: readonly Pod[]): Change {
-  const values = { count: pods.length, pod: pods[0]?.metadata.name ?? '' };
+function moving(pods: readonly Pod[], held: Values = {}): Change {
+  const lost = pods.filter(isOwnerless).map(({ metadata }) => metadata.name);
+  const values = {
+    ...held,
+    lost: lost.join(', '),
+    count: pods.length,
+    pod: pods[0]?.metadata.name ?? '',
+  };
   return change(
     'move',
     values,
     pods.map((one) => editOf(one, [])),
     {
-      amount: 1 + pods.length,
+      amount: 1 + pods.length + lost.length,
       commands: pods.map(({ metadata }) =>
         kubectl('delete', 'pod', '-n', metadata.namespace ?? '', metadata.name),
       ),
@@ -370,6 +463,7 @@ function moveHolder({ pod, snapshot, ask }: Refused): Change | null {
   const holder = placedIn(snapshot).find(
     (one) =>
       one.metadata.namespace === pod.metadata.namespace &&
+      isMovable(one) &&
       claimsOf(one).some((name) => own.includes(name)) &&
       ask([editOf(one, [])]) === null,
   );

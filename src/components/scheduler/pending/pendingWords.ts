@@ -55,29 +55,29 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
     });
   }
   if (state !== 'unschedulable') return words.states[state](v);
-  if (found.cause) return [words.none(v), words.causes[found.cause.type](found.cause.values)[0]];
+  const none = found.ownNode ? words.daemon(v.pod, found.ownNode) : words.none(v);
+  if (found.cause) return [none, words.causes[found.cause.type](found.cause.values)[0]];
   const best = found.remedies[0]?.[0];
   if (review.refused !== null)
-    return [
-      words.none(v),
-      `${meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`,
-    ];
-  if (best === undefined) return [words.none(v), ''];
-  if (best.stuck !== null) return [words.none(v), words.hopeless];
+    return [none, `${meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`];
+  if (best === undefined) return [none, found.isWithheld ? words.unchecked : ''];
+  const titleOf = (reason = '') => meaningOf(recognise(reason), lang).title;
+  if (best.stuck !== null) return [none, `${titleOf(best.stuck.reasons[0])}. ${words.hopeless}`];
   const [first, second] = best.changes;
   const refusals = review.nodes.find(({ name }) => name === best.node)?.refusals ?? [];
-  const titleOf = (reason = '') => meaningOf(recognise(reason), lang).title;
   // To run without its data is never the headline.
   if (best.changes.some(({ type }) => type === 'volume'))
     return [
-      words.none(v),
+      none,
       `${titleOf(refusals.find(({ plugin }) => plugin.includes('Volume'))?.reasons[0])}.`,
     ];
-  if (second !== undefined) return [words.none(v), words.several(best.node, best.changes.length)];
-  if (first?.type === 'less') return [words.none(v), words.missing(best.node, printed(first))];
+  if (second !== undefined && !found.ownNode)
+    return [none, words.several(best.node, best.changes.length)];
+  if (first?.type === 'less' && second === undefined)
+    return [none, words.missing(best.node, printed(first))];
   const change = words.one(best.node, sayRemedy(best, lang));
   const namesCause = first && ['uncordon', 'tolerate', 'recover', 'label'].includes(first.type);
-  return [words.none(v), namesCause ? change : `${titleOf(refusals[0]?.reasons[0])}. ${change}`];
+  return [none, namesCause ? change : `${titleOf(refusals[0]?.reasons[0])}. ${change}`];
 }
 
 /** What to do before any change for a single node; null = those changes say it all. */
@@ -99,9 +99,14 @@ export function sayFirstStep({ cause, isUnseen, state }: Diagnosis, lang: Lang) 
   return title === undefined ? null : { title, about, lines: cause.lines };
 }
 
-/** Not against the scheduler's own word, nor while no scheduler would place them. */
-export function countsReplicas({ review, state }: Diagnosis): boolean {
-  return review.nodes.length > 0 && state !== 'refused' && state !== 'unseen';
+/** Not against the scheduler's own word, nor while no scheduler would place them; a DaemonSet has none. */
+export function countsReplicas({ review, state, isWithheld, ownNode }: Diagnosis): boolean {
+  return review.nodes.length > 0 && !isWithheld && state !== 'unseen' && ownNode === '';
+}
+
+/** Why nodes that refuse it are given no change; '' = all get one. */
+export function sayUnadvised({ isWithheld, ownNode }: Diagnosis, lang: Lang): string {
+  return isWithheld ? answerTexts[lang].withheld : ownNode && answerTexts[lang].onlyOwn(ownNode);
 }
 
 function printed({ values }: Change): Values {
@@ -133,13 +138,17 @@ const UNITS = [
 
 /** What to do, and what to know about it. */
 export function sayChange(change: Change, lang: Lang): Headline {
-  return answerTexts[lang].changes[change.type](printed(change));
+  const words = answerTexts[lang];
+  const [title, about] = words.changes[change.type](printed(change));
+  return [title, change.values.platform ? words.otherPlatform(change.values) : about];
 }
 
 export function sayRemedy({ changes, stuck }: Remedy, lang: Lang): string {
   return stuck === null
     ? changes.map((one) => sayChange(one, lang)[0]).join(', ')
-    : answerTexts[lang].stuck(stuck.plugin);
+    : stuck.plugin === 'NodeResourcesFit'
+      ? answerTexts[lang].immovable
+      : answerTexts[lang].stuck(stuck.plugin);
 }
 
 export function sayReplicas({ count, next, mended }: Replicas, lang: Lang): string {
@@ -274,6 +283,13 @@ const en = {
   missing: (node: string, v: Values) => `On ${node} it lacks ${v.less} ${v.resource}.`,
   one: (node: string, change: string) => `For ${node}, ${change}.`,
   several: (node: string, count: number) => `The nearest, ${node}, needs ${count} changes.`,
+  daemon: (pod: string, node: string) => `${pod} is a DaemonSet's pod for ${node}.`,
+  onlyOwn: (node: string) => `Its DaemonSet has made it for ${node}: no other node would help.`,
+  withheld: 'No change is offered: the reason in its own condition could not be checked.',
+  withoutVolumes: 'The volume filters were not checked: a node that passes here may still refuse it.',
+  immovable: 'no room, and no pod to move that would make it',
+  larger: 'Larger than any node',
+  otherPlatform: (v: Values) => `A last resort: the node is ${v.platform}. Unless its images are built for that too, the pod is placed and never runs.`,
   hopeless: 'No change to the pod would do.',
   fits: (v: Values) => `${v.pod} fits on ${v.fit} of ${counted(v.nodes, 'node')}.`,
   goes: (v: Values) => `It would go to ${v.node}.`,
@@ -292,6 +308,11 @@ const en = {
     unbound: (v) => [`The claim “${v.claim}” has no volume yet.`, `see why the claim “${v.claim}” is not bound`, 'No node is at fault. Its events say what it waits for.'],
     noVolume: (v) => [`No PersistentVolume exists for the claim “${v.claim}”.`, 'create a PersistentVolume', `The dump has none of the class “${v.class}”, which makes none by itself. The claim needs ${v.size}, on a node that takes the pod.`],
     unfit: (v) => [`No PersistentVolume is free and right for the claim “${v.claim}”.`, 'create or free a PersistentVolume', `The class “${v.class}” makes none by itself. The claim needs ${v.size}, on a node that takes the pod.`],
+    classless: (v) => [`The claim “${v.claim}” names no class, and there is no default.`, `give the claim “${v.claim}” a class`, `${v.others ? `There is: ${v.others}. Name one in the claim, or make one the default.` : 'The dump has no StorageClass: create one, as the default.'} Without a class only a PersistentVolume that has none can be bound.`],
+    noLabel: (v) => [`No node has ${v.key}=${v.value}${v.others ? ` (there is: ${v.others})` : `, or any label ${v.key}`}${v.near ? `; did you mean ${v.near}?` : '.'}`],
+    platform: (v) => [`There is no ${v.value} node, only ${v.others}.`, `add a node that is ${v.value}`, 'The label says what the machine is. Writing it onto another node makes no image run there.'],
+    podLimit: (v) => [`That node is at its limit of ${counted(v.most, 'pod')}.`, `raise maxPods on ${v.node}`, "It is a setting of the node's kubelet. The node's network must have an address for each pod."],
+    nodeGone: () => ['That node is not in the dump.'],
     excluded: () => ["The scheduler's profile excludes these nodes (addedAffinity)."],
     unoffered: (v) => [`No node offers ${v.resource}.`, `add a node with ${v.resource}`, 'If one has the hardware, look at its device plugin, and at the spelling.'],
     tooLarge: (v) => [`It is larger than any node: ${v.request} ${v.resource}, where the largest has ${v.most}.`],
@@ -318,12 +339,13 @@ const en = {
     tolerate: (v) => [`tolerate ${v.taint}`, 'The taint keeps the node for pods that name it.'],
     recover: (v) => [`mend the node (${v.taint})`, 'The taint goes by itself when the node is well. This says what ails it.'],
     label: (v) => [`label the node ${v.label}`, 'Other pods that ask for this label may follow.'],
+    respell: (v) => [`write ${v.label}`, 'The node has this value, which is nearly what the pod asks for.'],
     unselect: (v) => [`do without ${v.label}`, 'The node does not meet this requirement.'],
     accept: (v) => [`accept ${v.label} too`, 'That is what the node has.'],
-    port: (v) => [`give up host port ${v.port}`, 'Another pod there has it. A Service needs none.'],
+    port: (v) => [`give up host port ${v.port}`, `${v.holder} holds it. A Service needs none.`],
     less: (v) => [`ask for ${v.less} less ${v.resource}`, `What the node has, less what others request (used or not): ${v.sum}.`],
     without: (v) => [`ask for no ${v.resource}`, `${v.sum}. None is left there.`],
-    move: (v) => [`move ${counted(v.count, 'pod')} away`, 'Its owner makes a deleted pod anew, and that needs a place too.'],
+    move: (v) => [`${v.lost ? 'delete' : 'move'} ${v.pod}${v.count === 1 ? '' : ` and ${Number(v.count) - 1} more`}${v.port ? ` to free host port ${v.port}` : v.lost ? '' : ' away'}`, v.lost ? `No owner makes ${v.lost} anew: such a pod is gone for good. Save its manifest first.` : 'Its owner makes a deleted pod anew, and that needs a place too.'],
     honor: (v) => [`set ${v.policy}: Honor`, 'Nodes that it cannot use count as empty domains of its spread.'],
     minDomains: (v) => ['do without minDomains', `With fewer values of ${v.key} than that, the emptiest counts as 0.`],
     skew: (v) => [`allow a skew of ${v.skew}`, `By ${v.key}, this domain would be so far ahead of the emptiest.`],
@@ -388,6 +410,13 @@ const ko: typeof en = {
   missing: (node, v) => `${node}에는 ${v.resource} ${v.less}만큼 모자라요.`,
   one: (node, change) => `${node}에 두려면: ${change}.`,
   several: (node, count) => `가장 가까운 ${node}도 ${count}가지를 바꿔야 해요.`,
+  daemon: (pod, node) => `${pod} 파드는 ${node} 노드용 데몬셋 파드예요.`,
+  onlyOwn: (node) => `데몬셋이 ${node} 노드용으로 만든 파드라 다른 노드는 도움이 안 돼요.`,
+  withheld: '컨디션에 기록된 이유를 확인할 수 없어서 변경을 제안하지 않아요.',
+  withoutVolumes: '볼륨 필터는 확인하지 못했어요. 여기서 통과한 노드도 거절할 수 있어요.',
+  immovable: '자리가 없고, 옮겨서 자리를 낼 파드도 없음',
+  larger: '어느 노드보다도 커요',
+  otherPlatform: (v) => `마지막 수단이에요. ${v.platform} 노드라서, 이미지가 이를 지원하지 않으면 배치되어도 실행되지 않아요.`,
   hopeless: '파드를 바꿔서는 해결되지 않아요.',
   fits: (v) => `${v.pod} 파드는 노드 ${v.nodes}개 중 ${v.fit}개에 맞아요.`,
   goes: (v) => `${v.node}에 배치될 거예요.`,
@@ -406,6 +435,11 @@ const ko: typeof en = {
     unbound: (v) => [`${v.claim} 클레임에 아직 볼륨이 없어요.`, `${v.claim} 클레임이 바인딩되지 않는 이유 보기`, '노드 탓이 아니에요. 무엇을 기다리는지는 클레임의 이벤트에 있어요.'],
     noVolume: (v) => [`${v.claim} 클레임이 쓸 PersistentVolume이 없어요.`, 'PersistentVolume 만들기', `${v.class} 클래스는 볼륨을 스스로 만들지 않고, 덤프에도 없어요. 파드를 받는 노드에 ${v.size} 볼륨이 필요해요.`],
     unfit: (v) => [`${v.claim} 클레임에 맞는 빈 PersistentVolume이 없어요.`, 'PersistentVolume 만들거나 비우기', `${v.class} 클래스는 볼륨을 스스로 만들지 않아요. 파드를 받는 노드에 ${v.size} 볼륨이 필요해요.`],
+    classless: (v) => [`${v.claim} 클레임에 클래스가 없고, 기본 클래스도 없어요.`, `${v.claim} 클레임에 클래스 정해 주기`, `${v.others ? `있는 것: ${v.others}. 하나를 클레임에 적거나 기본값으로 정하세요.` : '덤프에 StorageClass가 없어요. 기본 클래스를 만드세요.'} 클래스가 없으면 클래스 없는 PersistentVolume에만 바인딩돼요.`],
+    noLabel: (v) => [`${v.key}=${v.value} 노드가 없어요(${v.others ? `있는 값: ${v.others}` : `${v.key} 레이블 자체가 없음`}).${v.near ? ` ${v.near} 아닌가요?` : ''}`],
+    platform: (v) => [`${v.value} 노드가 없고 ${v.others}뿐이에요.`, `${v.value} 노드 추가하기`, '머신의 종류를 알리는 레이블이에요. 다른 노드에 붙여도 이미지는 실행되지 않아요.'],
+    podLimit: (v) => [`그 노드는 파드 한도 ${v.most}개가 다 찼어요.`, `${v.node}의 maxPods 늘리기`, '그 노드의 kubelet 설정이에요. 노드의 네트워크에 파드마다 줄 주소도 있어야 해요.'],
+    nodeGone: () => ['그 노드가 덤프에 없어요.'],
     excluded: () => ['스케줄러 프로파일이 이 노드들을 제외해요(addedAffinity).'],
     unoffered: (v) => [`${v.resource} 자원을 가진 노드가 없어요.`, `${v.resource} 자원이 있는 노드 추가하기`, '하드웨어가 있다면 장치 플러그인과 철자를 확인하세요.'],
     tooLarge: (v) => [`어느 노드보다도 커요: ${v.resource} 요청 ${v.request}, 가장 큰 노드 ${v.most}.`],
@@ -432,12 +466,13 @@ const ko: typeof en = {
     tolerate: (v) => [`${v.taint} 테인트 허용하기`, '이 테인트를 허용한 파드만 받는 노드예요.'],
     recover: (v) => [`노드 고치기(${v.taint})`, '노드가 정상이 되면 테인트는 저절로 사라져요. 원인은 이 명령으로 보세요.'],
     label: (v) => [`노드에 ${v.label} 레이블 붙이기`, '이 레이블을 찾는 다른 파드도 올 수 있어요.'],
+    respell: (v) => [`${v.label} 값으로 고치기`, '노드가 가진 값이고, 파드에 적힌 값과 거의 같아요.'],
     unselect: (v) => [`${v.label} 조건 빼기`, '노드가 이 조건에 맞지 않아요.'],
     accept: (v) => [`${v.label}도 받아들이기`, '노드가 가진 값이에요.'],
-    port: (v) => [`호스트 포트 ${v.port} 빼기`, '다른 파드가 쓰고 있어요. 서비스를 쓰면 필요 없어요.'],
+    port: (v) => [`호스트 포트 ${v.port} 빼기`, `${v.holder} 파드가 쓰고 있어요. 서비스를 쓰면 필요 없어요.`],
     less: (v) => [`${v.resource} 요청 ${v.less} 줄이기`, `노드의 양에서 다른 파드의 요청량(사용량 아님)을 빼면: ${v.sum}.`],
     without: (v) => [`${v.resource} 요청 없애기`, `${v.sum}. 남은 것이 없어요.`],
-    move: (v) => [`파드 ${v.count}개 옮기기`, '지운 파드는 소유자가 새로 만들고, 그 파드도 자리가 필요해요.'],
+    move: (v) => [`${v.port ? `${v.port}번 호스트 포트를 쓰는 ` : ''}${v.pod}${v.count === 1 ? '' : ` 외 ${Number(v.count) - 1}개`} 파드 ${v.lost ? '지우기' : '옮기기'}`, v.lost ? `${v.lost} 파드는 소유자가 없어서 지우면 영영 사라져요. 매니페스트를 먼저 저장하세요.` : '지운 파드는 소유자가 새로 만들고, 그 파드도 자리가 필요해요.'],
     honor: (v) => [`${v.policy}: Honor 설정하기`, '쓸 수 없는 노드가 분산 계산에서 빈 도메인으로 잡혀요.'],
     minDomains: (v) => ['minDomains 빼기', `${v.key} 값이 그보다 적으면 가장 빈 도메인을 0으로 봐요.`],
     skew: (v) => [`차이를 ${v.skew}까지 허용하기`, `${v.key} 기준으로 가장 빈 도메인보다 그만큼 많아져요.`],

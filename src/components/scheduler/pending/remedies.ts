@@ -8,7 +8,7 @@ import { dropPod, NO_NODES, placePod, putNode, snapshotOf, withoutPod } from '..
 import type { NodeCache, NodeInfo, PluginRefusal, Review, Snapshot } from '../types';
 import type { Work } from './dump';
 import { type Edit, edited } from './edits';
-import { type Change, MENDERS } from './menders';
+import { type Change, MENDERS, ownNodeOf } from './menders';
 
 /** What if: the pod or the cluster were a little different, or there were more such pods. The filters answer both. */
 
@@ -36,7 +36,10 @@ const CHANGES_MOST = 40;
 
 /** One for each node that refuses the pod, the smallest first. */
 export function* remediesFor(search: Search, { nodes }: Review): Work<readonly Remedy[]> {
-  const refusing = nodes.filter(({ refusals }) => refusals.length > 0);
+  const own = ownNodeOf(search.pod);
+  const refusing = nodes.filter(
+    ({ name, refusals }) => refusals.length > 0 && (own === '' || name === own),
+  );
   if (refusing.length === 0) return [];
   const root = new Trial(search, cacheOf(search.snapshot));
   const atVolume = nodes.filter(
@@ -75,16 +78,17 @@ function bySize(a: Remedy, b: Remedy): number {
 
 function likenessOf({ changes, stuck }: Remedy): string {
   const alike = changes.map(
-    ({ type, values: { used: _used, allocatable: _all, pod, ...rest } }) => [
+    ({
       type,
-      rest,
-      type === 'move' || pod,
-    ],
+      diff,
+      commands,
+      values: { used: _used, allocatable: _all, holder: _holder, ...rest },
+    }) => [type, rest, type === 'move' ? commands : diff],
   );
   return JSON.stringify([alike, stuck?.reasons]);
 }
 
-/** Nodes whose changes are told by the same words stand together; the order stays. */
+/** Nodes that need the same diff, or the same done to each of them, stand together; the order stays. */
 export function rowsOf(remedies: readonly Remedy[]): Remedy[][] {
   const rows = new Map<string, Remedy[]>();
   for (const remedy of remedies) kept(rows, likenessOf(remedy), () => []).push(remedy);
@@ -228,8 +232,8 @@ export function* replicasOf(
   const replicas = yield* copies(search, review.tied[0]);
   const best = remedies[0]?.[0];
   if (replicas.count > 0 || best === undefined || best.stuck !== null) return replicas;
-  // Replicas without their data are not what was asked for.
-  if (best.changes.some(({ type }) => type === 'volume')) return replicas;
+  // Replicas without their data or their GPU, or on the control plane, are not what was asked for.
+  if (best.changes.some(({ isLastResort }) => isLastResort)) return replicas;
   const trial = new Trial(search, cacheOf(search.snapshot)).after(
     best.changes.flatMap(({ edits }) => edits),
   );
