@@ -231,7 +231,9 @@ function isTied({ tied }: MatrixView, { name }: Row): boolean {
 function Outcome({ matrix, row, lang }: RowProps) {
   const words = matrixTexts[lang];
   const refusal = matrix.refused ?? row.refusals[0];
-  const otherwise = row.wasAsked ? words[matrix.error ? 'unscored' : 'onlyOne'] : words.wouldFit;
+  // Feasible, yet nobody is chosen: a dump did not let every filter speak.
+  const passed = matrix.node === '' ? 'soFar' : 'onlyOne';
+  const otherwise = row.wasAsked ? words[matrix.error ? 'unscored' : passed] : words.wouldFit;
   return (
     <>
       {row.countedBy.map((i) => (
