@@ -26,10 +26,22 @@ let turn: Promise<unknown> = Promise.resolve();
 /** Each piece of work begins with an animation frame, and no other is asked for: a trace sums up all that follows. */
 function inAFrame(work: () => unknown): Promise<unknown> {
   frames += 1;
-  const done = turn.then(() => new Promise(requestAnimationFrame)).then(work);
+  const done = turn.then(() => new Promise(askForFrame)).then(work);
   turn = done.then(drawn);
   return done;
 }
+
+const askForFrame = requestAnimationFrame.bind(window);
+const wanted = new Set<number>();
+let tickets = 0;
+// The board's own frames take their turns as well, and are counted.
+window.requestAnimationFrame = (work) => {
+  const ticket = ++tickets;
+  wanted.add(ticket);
+  void inAFrame(() => wanted.delete(ticket) && work(performance.now()));
+  return ticket;
+};
+window.cancelAnimationFrame = (ticket) => void wanted.delete(ticket);
 
 const query = (name: string, ask: unknown) => inAFrame(() => post(name, ask));
 

@@ -10,7 +10,8 @@ const CHANGES = 20;
 /**
  * Processor time of the main thread among 5,000 nodes and 30,000 pods. A change brings several answers from the worker,
  * frames apart: head and queue, then the open view. Receiving one, React, D3, layout, paint and garbage count as one
- * frame, and the heaviest of each change is reported. Targets: 8 ms where 1 % of the pods change, 33 ms where every node and
+ * frame. Reported are all frames, and the heaviest of each change.
+ * Targets for a frame: 8 ms where 1 % of the pods change, 33 ms where every node and
  * pod is another one.
  *
  * A scenario has at most 500 nodes, so the board stands alone here (`scripts/boardBench`), without the frames of a run.
@@ -44,8 +45,9 @@ export function benchBoard({ names }: { readonly names: readonly string[] }): Pr
         some.push(...(await traced(0.01, CHANGES / 2)));
         for (const [what, frames] of Object.entries({ '1 %': some, full })) {
           const millis = frames.map((all) => Math.max(...all));
-          figures[`${tab}, ${what}: median ms`] = rounded(quantile(millis, 0.5));
-          figures[`${tab}, ${what}: p95 ms`] = rounded(quantile(millis, 0.95));
+          figures[`${tab}, ${what}: a frame, p95 ms`] = rounded(quantile(frames.flat(), 0.95));
+          figures[`${tab}, ${what}: heaviest, median ms`] = rounded(quantile(millis, 0.5));
+          figures[`${tab}, ${what}: heaviest, p95 ms`] = rounded(quantile(millis, 0.95));
           figures[`${tab}, ${what}: all frames ms`] = rounded(
             quantile(
               frames.map((all) => sum(all)),

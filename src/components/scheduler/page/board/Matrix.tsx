@@ -156,6 +156,7 @@ export const Matrix = memo(function Matrix({
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
       <NodeGrid
+        source={matrix}
         label={words.caption(matrix.pod.metadata.name)}
         className={isBrief ? 'ng-brief' : 'ng-matrix'}
         head={head}

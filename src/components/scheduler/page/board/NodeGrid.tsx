@@ -2,7 +2,15 @@
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps the focus and names its active cell
 import './verdicts.css';
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { stepOf } from '../../../../ui/arrows';
 import { useSize } from '../../../../ui/size';
 
@@ -29,6 +37,10 @@ interface GridProps {
   /** As `grid-template-columns`. */
   readonly columns: string;
   readonly count: number;
+  /** What the rows are read from. */
+  readonly source: object;
+  /** Its few rows sum up very many. */
+  readonly isDense?: boolean;
   readonly lineAt: (row: number) => Line;
   /** Pixels: of a row, and of all that are seen at once. */
   readonly pitch: number;
@@ -70,9 +82,27 @@ export function NodeGrid(props: GridProps) {
     ? virtual.getVirtualItems().map(({ index }) => index)
     : Array.from({ length: count }, (_, i) => i);
   const rows = active < 0 || inView.includes(active) ? inView : [...inView, active];
-  const shown = rows.map((row) => ({ row, line: props.lineAt(row) }));
-  const seated = useRef<readonly Shown[]>([]);
-  seated.current = isLong ? reseat(seated.current, shown) : shown;
+  const drawn = useInSlices(isLong || props.isDense ? props.source : null, rows, (row) => {
+    const { cells, ...line } = props.lineAt(row);
+    return (
+      <div
+        key={row}
+        role="row"
+        aria-rowindex={row + 2}
+        className="ng-row"
+        style={{ top: row * pitch, height: pitch, gridTemplateColumns: props.columns }}
+        {...line}
+      >
+        {[...cells.entries()].map(([column, cell]) => {
+          const isActive = row === active && column === cursor?.column;
+          const own = isActive && { id: `${id}${row}-${column}`, 'aria-selected': true };
+          return (
+            <div key={column} role={column === 0 ? 'rowheader' : 'gridcell'} {...own} {...cell} />
+          );
+        })}
+      </div>
+    );
+  });
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.target !== event.currentTarget || count === 0) return;
@@ -117,52 +147,41 @@ export function NodeGrid(props: GridProps) {
         ))}
       </div>
       <div role="rowgroup" className="ng-rows" style={{ height: count * pitch }}>
-        {seated.current.map(({ row, line: { cells, ...line } }, seat) => {
-          return (
-            <div
-              // biome-ignore lint/suspicious/noArrayIndexKey: an element is a seat, which `reseat` gives out
-              key={seat}
-              role="row"
-              aria-rowindex={row + 2}
-              className="ng-row"
-              style={{ top: row * pitch, height: pitch, gridTemplateColumns: props.columns }}
-              {...line}
-            >
-              {[...cells.entries()].map(([column, cell]) => {
-                const isActive = row === active && column === cursor?.column;
-                const own = isActive && { id: `${id}${row}-${column}`, 'aria-selected': true };
-                return (
-                  <div
-                    key={column}
-                    role={column === 0 ? 'rowheader' : 'gridcell'}
-                    {...own}
-                    {...cell}
-                  />
-                );
-              })}
-            </div>
-          );
-        })}
+        {drawn}
       </div>
     </div>
   );
 }
 
-interface Shown {
-  readonly row: number;
-  readonly line: Line;
-}
+/** Frames until all rows are new: fewer than pass between two answers while a run plays. */
+const SLICES = 6;
 
 /**
- * A node that stays in view keeps its element, and one that comes takes that of one that has left. So when one node
- * overtakes the others they move, and are not all written anew. Their order is told by `aria-rowindex`.
+ * Among thousands of nodes the least change reaches every row in view. So when there is another `source`, rows follow
+ * it a few in each frame, after what stands around them; null = all at once. Rows that come into view never wait.
  */
-function reseat(before: readonly Shown[], now: readonly Shown[]): readonly Shown[] {
-  const nameOf = ({ row, line }: Shown) => line['data-node'] ?? row;
-  const byName = new Map(now.map((one) => [nameOf(one), one]));
-  const staying = before.slice(0, now.length).map((one) => byName.get(nameOf(one)));
-  const coming = now.filter((one) => !staying.includes(one));
-  return now.flatMap((_, seat) => staying[seat] ?? coming.shift() ?? []);
+function useInSlices(
+  source: object | null,
+  rows: readonly number[],
+  draw: (row: number) => ReactNode,
+): ReactNode[] {
+  const [done, setDone] = useState({ source, count: Number.POSITIVE_INFINITY });
+  const count = source === null ? rows.length : done.source === source ? done.count : 0;
+  const kept = useRef(new Map<number, ReactNode>());
+  const drawn = new Map(
+    rows.map((row, i) => [row, (i >= count && kept.current.get(row)) || draw(row)]),
+  );
+  useLayoutEffect(() => {
+    kept.current = drawn;
+  });
+  useEffect(() => {
+    if (count >= rows.length) return;
+    const frame = requestAnimationFrame(() =>
+      setDone({ source, count: count + Math.ceil(rows.length / SLICES) }),
+    );
+    return () => cancelAnimationFrame(frame);
+  }, [source, count, rows.length]);
+  return [...drawn.values()];
 }
 
 function cursorAt(target: EventTarget): Cursor | null {

@@ -82,6 +82,7 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         ))}
       </div>
       <NodeGrid
+        source={profiles}
         label={words.tabs.profiles}
         className="board-both"
         head={[

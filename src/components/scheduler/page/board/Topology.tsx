@@ -115,6 +115,8 @@ export const Topology = memo(function Topology({
         )}
       </p>
       <NodeGrid
+        source={topology}
+        isDense={span > COUNTABLE}
         label={words.tabs.topology}
         className="board-tree"
         head={heads
