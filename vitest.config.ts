@@ -2,12 +2,8 @@ import { defineConfig } from 'vitest/config';
 
 /** The full counts take as long as they take: a slow machine is no failed test. */
 const testTimeout = process.env.ORRERY_FULL === '1' ? 900_000 : 120_000;
-/** A run makes a new world for each event, and nearly all of them are garbage at once. */
-const execArgv = ['--max-semi-space-size=64'];
-const simulation = [
-  'tests/{kernel,kube,components,sim,scenario,player,link}/**/*.test.ts',
-  'tests/conformance/*.test.ts',
-];
+/** A run makes a new world for each event, and nearly all of them are garbage at once. No core is idle that could help with that. */
+const execArgv = ['--max-semi-space-size=64', '--single-threaded-gc'];
 
 export default defineConfig({
   test: {
@@ -16,24 +12,12 @@ export default defineConfig({
     projects: [
       {
         test: {
-          name: 'simulation',
+          name: 'node',
           // Its modules hold no state but code that was fetched: files may share them, and what they have run.
           isolate: false,
           execArgv,
-          include: simulation,
-          setupFiles: ['tests/setup/properties.ts', 'tests/setup/throwing.ts'],
-          testTimeout,
-        },
-      },
-      {
-        test: {
-          name: 'views',
-          isolate: false,
-          execArgv,
-          // All others, so that no folder is forgotten.
           include: ['tests/**/*.test.ts'],
-          exclude: simulation,
-          setupFiles: ['tests/setup/properties.ts'],
+          setupFiles: ['tests/setup/properties.ts', 'tests/setup/throwing.ts'],
           testTimeout,
         },
       },

@@ -114,7 +114,7 @@ test.describe('a stage whose code is broken', () => {
       if (await restore.isVisible()) await restore.click();
       await expect(page.locator('[data-panel="raft"]').first()).toBeVisible({ timeout: 5_000 });
     }).toPass();
-    expect((await snapshot(page)).at).toBe(4_000_000);
+    await expect.poll(async () => (await snapshot(page)).at).toBe(4_000_000);
   });
 });
 

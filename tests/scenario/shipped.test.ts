@@ -2,3 +2,7 @@
 import './hashes.suite';
 import './lessons.suite';
 import './scenes.suite';
+import { afterAll } from 'vitest';
+import { forgetRuns } from './shipped';
+
+afterAll(forgetRuns);

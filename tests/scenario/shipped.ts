@@ -35,6 +35,11 @@ export interface Told {
 
 const known = new Map<string, Told>();
 
+/** They are hundreds of megabytes, which each later collection of garbage would go through. */
+export function forgetRuns(): void {
+  known.clear();
+}
+
 /** The run of a scenario and a seed; all tests of a file share it. */
 export function told(scenario: Scenario, seed: number): Told {
   const key = `${scenario.id} ${seed}`;

@@ -18,7 +18,10 @@ class ThrowingDate extends RealDate {
   }
 }
 
-beforeEach(() => {
+const SIMULATION = /^tests\/(?:kernel|kube|components|sim|scenario|player|link|conformance)\//;
+
+beforeEach(({ task }) => {
+  if (!SIMULATION.test(task.file.name)) return;
   globalThis.Date = ThrowingDate as DateConstructor;
   Math.random = () => {
     throw new Error('Math.random() in the simulation: draw from the kernel');

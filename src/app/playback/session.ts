@@ -247,7 +247,15 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       player.close();
       player = createPlayer();
       const input = run?.input ?? last.input;
-      await open({ ...last, input, forest: branches, moment: { at: instant.at }, selection });
+      // It may have broken before it came to where it was opened.
+      const wanted = run === null ? last.moment : instant.at === 0 ? early : null;
+      await open({
+        ...last,
+        input,
+        forest: branches,
+        moment: wanted ?? { at: instant.at },
+        selection,
+      });
     },
     play: () => play(null),
     playTo(at) {
