@@ -31,8 +31,10 @@ export function Panels({ layout, hasTools = true }: { layout: Layout; hasTools?:
   // On a wall and on a phone looking comes first, unless one would have to scroll past all of it.
   const isLong = useOrreryState((state) => stagedPanels(state)[0]?.isLong === true);
   const isAbove = isLong || variantOf(layout) === 'study';
+  // For sheets of style: `:has()` up here would have all panels styled anew with each mark that comes or goes.
+  const main = useOrreryState((state) => stagedPanels(state)[0]?.name);
   return (
-    <div className="panels-column">
+    <div className="panels-column" data-main={main}>
       {isAbove && tools}
       <Arranged layout={layout} instant={instant} tools={isAbove ? null : tools} />
     </div>
