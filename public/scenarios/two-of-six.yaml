@@ -141,7 +141,7 @@ lesson:
         - text: { en: "Larger nodes", ko: "더 큰 노드" }
           if: { path: events.reasons.FailedScheduling.message, contains: Insufficient }
           because: { en: "Room was never the reason.", ko: "자리가 이유였던 적은 없어요." }
-        - text: { en: "Do not count closed nodes", ko: "닫힌 노드는 세지 않기" }
+        - text: { en: "Skip closed nodes", ko: "닫힌 노드는 세지 않기" }
           if: { moment: six }
           because: { en: "In this run it was not enough.", ko: "이번 실행에서는 모자랐어요." }
         - text: { en: "Allow `maxSkew: 2`", ko: "`maxSkew: 2`로 늘리기" }

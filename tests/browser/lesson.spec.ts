@@ -25,7 +25,7 @@ const SHOWN = [
 
 for (const id of WATCHED)
   for (const { width, height, theme } of SHOWN)
-    for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
+    for (const lang of isFull || width === 390 ? ['en', 'ko'] : ['en'])
       test(`${id} fits at ${width}×${height} in every step, ${lang}`, async ({ page }) => {
         await page.setViewportSize({ width, height });
         // Every step stands at once: what plays first would be pressed to its end instead of on.
