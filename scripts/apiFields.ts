@@ -21,14 +21,28 @@ const OTHERS = ['V1Binding', 'V1DeleteOptions', 'V1Scale', 'V1Eviction'];
 const QUANTITIES = new Set([
   'ContainerStatus.allocatedResources',
   'EmptyDirVolumeSource.sizeLimit',
+  'HPAScalingRules.tolerance',
+  'LimitRangeItem.default',
+  'LimitRangeItem.defaultRequest',
+  'LimitRangeItem.max',
+  'LimitRangeItem.maxLimitRequestRatio',
+  'LimitRangeItem.min',
+  'MetricTarget.averageValue',
+  'MetricTarget.value',
+  'MetricValueStatus.averageValue',
+  'MetricValueStatus.value',
   'NodeStatus.allocatable',
   'NodeStatus.capacity',
+  'Overhead.podFixed',
   'PersistentVolumeClaimStatus.allocatedResources',
   'PersistentVolumeClaimStatus.capacity',
   'PersistentVolumeSpec.capacity',
   'PodSpec.overhead',
   'PodStatus.allocatedResources',
   'ResourceFieldSelector.divisor',
+  'ResourceQuotaSpec.hard',
+  'ResourceQuotaStatus.hard',
+  'ResourceQuotaStatus.used',
   'ResourceRequirements.limits',
   'ResourceRequirements.requests',
   'VolumeResourceRequirements.limits',
@@ -111,7 +125,9 @@ const models = client as unknown as Readonly<Record<string, Model | undefined>>;
 const declarations = new URL('gen/models/', import.meta.resolve('@kubernetes/client-node'));
 
 const roots = [
-  ...KINDS.map(({ kind }) => (`V1${kind}` in models ? `V1${kind}` : `CoreV1${kind}`)),
+  ...KINDS.map(
+    ({ kind }) => [`V2${kind}`, `V1${kind}`].find((one) => one in models) ?? `CoreV1${kind}`,
+  ),
   ...OTHERS,
 ];
 const types: Record<string, Record<string, string>> = {};
@@ -151,7 +167,7 @@ function typeOf(type: string, format: string, isQuantity: boolean): string {
   return nameOf(type);
 }
 
-/** `V1Container` is `Container` in Go. */
+/** `V1Container` is `Container` in Go; a name that several groups have keeps its group: `RbacSubject`. */
 function nameOf(model: string): string {
-  return model.replace(/^(Core)?V1/, '');
+  return model.replace(/(Core)?V[12]/, '');
 }

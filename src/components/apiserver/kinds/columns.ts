@@ -10,7 +10,7 @@ export interface Column {
   /** Only `-o wide` shows it. */
   readonly isWide?: true;
   /** Absent = text. */
-  readonly type?: 'integer' | 'boolean';
+  readonly type?: 'integer' | 'number' | 'boolean' | 'date';
   readonly cell: (object: KubeObject, since: Since) => string | number | boolean;
 }
 
@@ -35,6 +35,11 @@ export function wide<O extends KubeObject>(
 
 export const NAME = column('Name', ({ metadata }) => metadata.name);
 export const AGE = column('Age', ({ metadata }, since) => since(metadata.creationTimestamp));
+/** What stands beside the name of a kind that has no printer of its own. */
+export const CREATED_AT: Column = {
+  ...column('Created At', ({ metadata }) => metadata.creationTimestamp ?? ''),
+  type: 'date',
+};
 
 export const NONE = '<none>';
 

@@ -1,34 +1,86 @@
+import { autoscalerKind } from './autoscalerKind';
 import { budgetKind } from './budgetKind';
 import { configMapKind } from './configMapKind';
+import { definitionKind } from './definitionKind';
 import { deploymentKind } from './deploymentKind';
+import { endpointSliceKind, endpointsKind } from './endpointKinds';
 import { eventKind } from './eventKind';
+import { flowSchemaKind, priorityLevelKind } from './flowKinds';
+import { cronJobKind, jobKind } from './jobKinds';
 import type { Kind } from './kind';
 import { leaseKind } from './leaseKind';
 import { namespaceKind } from './namespaceKind';
+import { ingressClassKind, ingressKind, networkPolicyKind } from './networkKinds';
 import { nodeKind } from './nodeKind';
 import { podKind } from './podKind';
 import { priorityClassKind } from './priorityClassKind';
+import { limitRangeKind, resourceQuotaKind } from './quotaKinds';
+import { clusterRoleBindingKind, clusterRoleKind, roleBindingKind, roleKind } from './rbacKinds';
 import { replicaSetKind } from './replicaSetKind';
+import { runtimeClassKind } from './runtimeClassKind';
+import { secretKind, serviceAccountKind } from './secretKinds';
 import { serviceKind } from './serviceKind';
+import {
+  controllerRevisionKind,
+  daemonSetKind,
+  replicationControllerKind,
+  statefulSetKind,
+} from './setKinds';
 import { claimKind, csiNodeKind, storageClassKind, volumeKind } from './storageKinds';
+import {
+  apiServiceKind,
+  mutatingWebhookKind,
+  policyBindingKind,
+  policyKind,
+  validatingWebhookKind,
+} from './webhookKinds';
 
 /** Everything that this API server serves, in the order in which discovery names it. */
 export const KINDS: readonly Kind[] = [
   configMapKind,
+  endpointsKind,
   eventKind,
+  limitRangeKind,
   namespaceKind,
   nodeKind,
   claimKind,
   volumeKind,
   podKind,
+  replicationControllerKind,
+  resourceQuotaKind,
+  secretKind,
+  serviceAccountKind,
   serviceKind,
+  apiServiceKind,
+  controllerRevisionKind,
+  daemonSetKind,
   deploymentKind,
   replicaSetKind,
+  statefulSetKind,
+  autoscalerKind,
+  cronJobKind,
+  jobKind,
+  ingressClassKind,
+  ingressKind,
+  networkPolicyKind,
   budgetKind,
+  clusterRoleBindingKind,
+  clusterRoleKind,
+  roleBindingKind,
+  roleKind,
   csiNodeKind,
   storageClassKind,
+  mutatingWebhookKind,
+  policyKind,
+  policyBindingKind,
+  validatingWebhookKind,
+  definitionKind,
   priorityClassKind,
   leaseKind,
+  runtimeClassKind,
+  endpointSliceKind,
+  flowSchemaKind,
+  priorityLevelKind,
 ];
 
 const byPath = new Map(KINDS.map((one) => [`${one.apiVersion}/${one.resource}`, one]));

@@ -115,3 +115,8 @@ export function withStatusOf(object: KubeObject, before: KubeObject): KubeObject
 export function hasOtherSpec(object: KubeObject, before: KubeObject): boolean {
   return !isSameJson(fieldOf(object, 'spec'), fieldOf(before, 'spec'));
 }
+
+/** No status can be given at creation, and Go cannot leave it out. */
+export function withEmptyStatus(object: KubeObject): KubeObject {
+  return withField(object, 'status', {});
+}

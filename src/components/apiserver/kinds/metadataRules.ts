@@ -74,6 +74,12 @@ export const serviceName: NameRule = (name) => [
   ...(IS_SERVICE.test(name) ? [] : [NOT_SERVICE]),
 ];
 
+/** Anything that can stand in a path, such as `system:node` (api/validation/path). */
+export const pathSegment: NameRule = (name) =>
+  name === '.' || name === '..'
+    ? [`may not be '${name}'`]
+    : ['/', '%'].filter((one) => name.includes(one)).map((one) => `may not contain '${one}'`);
+
 /** `example.com/name`, the part before the slash may be missing: keys of labels, annotations and taints. */
 export const qualifiedName: NameRule = (text) => {
   const parts = text.split('/');

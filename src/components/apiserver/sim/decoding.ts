@@ -139,7 +139,8 @@ function zeroOf(type: string): unknown {
 }
 
 /** Required fields, and those structs that are optional to a client and no pointers in Go. */
-const ALWAYS_THERE = /!$|^(Pod|PodTemplate|Deployment|ReplicaSet)Spec$/;
+const ALWAYS_THERE =
+  /!$|^(Pod|PodTemplate|Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|(Cron)?Job|HorizontalPodAutoscaler|Ingress(Class)?|NetworkPolicy|LimitRange|ResourceQuota|APIService|ValidatingAdmissionPolicy(Binding)?|FlowSchema|PriorityLevelConfiguration)Spec$/;
 
 /** Objects that have been read as a type before: writers send back most of what they were given. */
 const fine = new WeakMap<object, string>();

@@ -23,7 +23,7 @@ export interface Table {
   readonly metadata: KubeList['metadata'];
   readonly columnDefinitions: readonly {
     readonly name: string;
-    readonly type: 'string' | 'integer' | 'boolean';
+    readonly type: string;
     readonly format: '' | 'name';
     readonly description: '';
     /** 0 = always, 1 = only where there is room. */
