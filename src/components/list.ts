@@ -3,6 +3,7 @@ import { apiserverNames } from './apiserver/names';
 import type { ObjectView } from './apiserver/objects';
 import { apiserverSeen } from './apiserver/observe';
 import type { ApiServerView } from './apiserver/types';
+import { apiserverVerbs } from './apiserver/verbs';
 import { clientNames } from './client/names';
 import { clientSeen } from './client/observe';
 import type { ClientView } from './client/types';
@@ -255,6 +256,7 @@ export const VERBS = [
   ...kubeletVerbs,
   ...kubectlVerbs,
   ...schedulerVerbs,
+  ...apiserverVerbs,
 ] as const;
 
 /** A verb with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */

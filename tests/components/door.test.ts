@@ -70,7 +70,7 @@ describe.each(verbs.map((verb) => [verb.verb, verb] as const))('the verb %s', (_
       const words = verbOf(action).words[lang](action);
       expect(words).not.toMatch(/undefined|null|object/);
       // Whoever leads has words of his own.
-      if ('target' in action && action.target !== null && !ROLES.includes(action.target))
+      if ('target' in action && action.target != null && !ROLES.includes(action.target))
         expect(words).toContain(action.target);
     }
     expect(verb.words.ko(action)).toMatch(/[가-힣]/);

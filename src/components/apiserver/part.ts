@@ -7,8 +7,9 @@ import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
 import { NO_CACHE } from './sim/cache';
+import { NO_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
-import type { ApiServerState } from './types';
+import type { ApiServerState, Machine } from './types';
 
 /** kube-apiserver, as the simulation knows it. */
 export const apiserver: SimPart = {
@@ -37,7 +38,7 @@ export const apiserver: SimPart = {
 
 function stateOf(
   name: string,
-  { epoch, release }: KubeSpec,
+  { epoch, release, apiserver }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -49,6 +50,9 @@ function stateOf(
     epoch,
     seed,
     release,
+    machine: apiserver.machines[at] as Machine, // each name has one
+    options: NO_OPTIONS,
+    failure: null,
     etcd: {
       endpoints,
       at: at % endpoints.length,

@@ -6,18 +6,46 @@ import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
 import type { KvRequest, LocalRequest } from '../etcd/kv/types';
+import type { FlagValues } from './flags';
 import type { Kind } from './kinds/kind';
+import type { Flags } from './verbs';
 
 /** An API server: the only one that talks to etcd, and the only one that everybody else talks to. */
 
 export interface ApiServerSpec {
   /** Short names; all of them work at once. */
   readonly names: readonly string[];
+  /** In the same order. */
+  readonly machines: readonly Machine[];
+}
+
+/** What a server finds when it starts. */
+export interface Machine {
+  readonly address: string;
+  readonly flags: Flags;
+  /** The file that --token-auth-file names, wherever that is; null = there is none. */
+  readonly tokens: string | null;
+}
+
+/** What it has made of that: flags under their real names, and the files that it has read. */
+export interface Options extends FlagValues {
+  readonly tokens: readonly TokenUser[];
+}
+export interface TokenUser {
+  readonly token: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly groups: readonly string[];
 }
 
 export interface ApiServerState extends ProcessState {
   readonly name: string;
   readonly release: Release;
+  readonly machine: Machine;
+  /** The same object from one start to the next. */
+  readonly options: Options;
+  /** Its last words, and how often in a row it has not started; null = it has. */
+  readonly failure: { readonly why: string; readonly times: number } | null;
   readonly etcd: EtcdConnection;
   readonly cache: WatchCache;
   /** In the order in which they came. */
@@ -113,6 +141,7 @@ export interface CacheChange {
 
 /** Stages of a request, in their order: the states of `requestChart`. */
 export type Stage =
+  | 'cors'
   | 'authentication'
   | 'audit'
   | 'impersonation'
@@ -165,6 +194,8 @@ export interface InFlight {
   readonly since: Micros;
   readonly stage: Stage;
   readonly info: RequestInfo;
+  /** Of its answer, whatever that will be. */
+  readonly headers?: Readonly<Record<string, string>>;
   /** null before authentication. */
   readonly user: User | null;
   /** null before routing, and for paths that are no resource. */

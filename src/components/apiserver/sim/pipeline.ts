@@ -7,6 +7,7 @@ import type { ResponseBody } from '../../etcd/types';
 import { kindAt } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
 import { admit } from './admissionPlugins';
+import { cors } from './cors';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn } from './etcd';
@@ -26,6 +27,7 @@ const PASSED: Verdict = { event: 'PASSED' };
 
 /** One rule for each stage; those whose rules are not modelled let everything pass, and the README names them. */
 const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
+  cors: ({ state }, flight) => cors(state.options, flight),
   // A balancer sends nobody to a server that is not ready yet: here they wait.
   authentication: ({ state, self }, flight) =>
     state.isServing || flight.request.client === self
@@ -58,7 +60,7 @@ export function receive(turn: ServerTurn, request: ApiRequest): void {
   const flight: InFlight = {
     request,
     since: turn.now,
-    stage: 'authentication',
+    stage: 'cors',
     info: infoOf(request),
     user: null,
     kind: null,
@@ -150,7 +152,7 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
     id: request.id,
     code,
     body,
-    ...(headers !== undefined && { headers }),
+    ...((headers ?? flight.headers) && { headers: { ...flight.headers, ...headers } }),
     ...(warnings.length > 0 && { warnings }),
   };
   turn.effects.push({ kind: 'send', to: request.client, body: response });

@@ -26,8 +26,9 @@ const changing = (next: Stage) => ({
 const machine = setup({ types: { context: {}, events: {} as StageEvent } }).createMachine({
   id: 'request',
   context: {},
-  initial: 'authentication',
+  initial: 'cors',
   states: {
+    cors: passing('authentication'),
     authentication: passing('audit'),
     audit: passing('impersonation'),
     impersonation: passing('fairness'),

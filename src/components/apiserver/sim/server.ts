@@ -1,12 +1,14 @@
 import { SortedMap } from '../../../kernel/sortedMap';
+import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
-import { processOf, wake } from '../../../kube/daemon';
+import { note, processOf, wake } from '../../../kube/daemon';
 import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
 import { kindOfKey } from '../kinds';
 import type { ApiServerState, EtcdCall } from '../types';
+import { changed, type FlagChanges } from '../verbs';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
 import {
   answeredCall,
@@ -26,6 +28,7 @@ import {
   isFounded,
   leased,
 } from './housekeeping';
+import { optionsOf } from './options';
 import { advance, expire, receive, reply, resume, resumeReaders } from './pipeline';
 import { checkProgress, type LateBody, tooLate } from './reading';
 import { refusal, unknownError } from './status';
@@ -34,7 +37,34 @@ import { refusal, unknownError } from './status';
 const TENDING = 60_000_000;
 
 /** kube-apiserver: it serves everybody, keeps nothing, and everything that it stores lies in etcd. */
-export const apiServer = processOf<ApiServerState>({
+export const apiServer: Component<ApiServerState> = {
+  react(state, event) {
+    const body = event.body as Edit;
+    // Files change whether or not the process runs.
+    if (body.type === 'TOKENS')
+      return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
+    if (body.type !== 'FLAGS') return living.react(state, event);
+    const machine = { ...state.machine, flags: changed(state.machine.flags, body.set) };
+    // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
+    const replaced = { ...state, machine, failure: null, status: 'running' } as const;
+    return living.react(replaced, { ...event, body: { type: 'EXIT' } });
+  },
+};
+
+type Edit =
+  | { readonly type: 'TOKENS'; readonly file: string }
+  | { readonly type: 'FLAGS'; readonly set: FlagChanges };
+
+/** CrashLoopBackOff: 10 s, doubled up to 5 min (pkg/kubelet/kubelet.go). */
+function failToStart(turn: ServerTurn, why: string): void {
+  const times = turn.state.failure?.times ?? 0;
+  turn.state = { ...turn.state, status: 'stopped', failure: { why, times: times + 1 } };
+  note(turn, 'exited', { why });
+  const seconds = Math.min(10 << Math.min(times, 5), 300);
+  wake(turn, 'restart', seconds * 1_000_000, { type: 'START' });
+}
+
+const living = processOf<ApiServerState>({
   fresh: (state) => ({
     ...state,
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
@@ -47,6 +77,12 @@ export const apiServer = processOf<ApiServerState>({
     isServing: false,
   }),
   start: (turn) => {
+    const options = optionsOf(turn.state.machine);
+    if (typeof options === 'string') {
+      failToStart(turn, options);
+      return;
+    }
+    turn.state = { ...turn.state, options, failure: null };
     watchEtcd(turn);
     wake(turn, 'tend', TENDING, { type: 'TEND' });
     compactLater(turn);

@@ -10,6 +10,8 @@ export interface Expected {
   readonly messageContains?: string;
   readonly details?: object;
   readonly text?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly headersAbsent?: readonly string[];
   readonly object?: object;
   readonly absent?: readonly string[];
   readonly warning?: string;
@@ -53,6 +55,7 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
     readonly columnDefinitions?: readonly Fields[];
     readonly rows?: readonly Fields[];
   };
+  const header = (name: string) => heard.headers?.[name.toLowerCase()];
   const checks: readonly (readonly [keyof Expected, unknown, (boolean | undefined)?])[] = [
     ['code', heard.code],
     ['reason', status?.reason ?? ''],
@@ -63,6 +66,16 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
       status?.message?.includes(expect.messageContains ?? ''),
     ],
     ['details', status?.details],
+    [
+      'headers',
+      heard.headers,
+      Object.entries(expect.headers ?? {}).every(([name, value]) => header(name) === value),
+    ],
+    [
+      'headersAbsent',
+      heard.headers,
+      expect.headersAbsent?.every((name) => header(name) === undefined),
+    ],
     ['text', heard.body, String(heard.body).startsWith(expect.text ?? '')],
     ['object', heard.body],
     ['absent', heard.body, expect.absent?.every((path) => !has(heard.body, path.split('.')))],

@@ -29,7 +29,15 @@ interface ApiCase extends Step {
 }
 
 /** Files whose rules are modelled. */
-const TOPICS = new Set(['admission', 'crud', 'defaulting', 'eviction', 'list', 'validation']);
+const TOPICS = new Set([
+  'admission',
+  'cors',
+  'crud',
+  'defaulting',
+  'eviction',
+  'list',
+  'validation',
+]);
 
 /** Asks a simulated API server what a real one was asked. */
 export function apiserverDriver(file: unknown): Driver | undefined {
@@ -39,8 +47,8 @@ export function apiserverDriver(file: unknown): Driver | undefined {
 
 function play(testCase: Record<string, unknown>): CaseFailure | null {
   // The files follow the README's format.
-  const { objects = [], steps, ...only } = testCase as unknown as ApiCase;
-  const cluster = bareCluster();
+  const { objects = [], steps, server, ...only } = testCase as unknown as ApiCase;
+  const cluster = bareCluster(server?.flags ?? {});
   for (const object of objects) if (object.kind !== 'ServiceAccount') put(cluster, object);
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
@@ -87,12 +95,30 @@ function put(cluster: KubeCluster, object: KubeObject): void {
     cluster.ask('PUT', pathOf(kind, { namespace, name, sub: 'status' }), object);
 }
 
-let booted: KubeCluster | null = null;
+/** The vectors' `$tokens`. */
+const TOKENS = `tok-admin,admin,uid-admin,system:masters
+tok-alice,alice,uid-alice
+tok-multi,mona,uid-mona,"dev,ops"
+tok-node1,system:node:n1,uid-n1,system:nodes`;
+
+/** Flags that a vector does not name have their defaults, not kubeadm's values. */
+const UNNAMED = {
+  'allow-privileged': null,
+  'authorization-mode': null,
+  'enable-admission-plugins': null,
+  'service-cluster-ip-range': null,
+  'token-auth-file': null,
+};
+
+const byFlags = new Map<string, KubeCluster>();
 
 /** An API server over etcd, and nobody else; its cache began after the first writes. */
-function bareCluster(): KubeCluster {
-  if (booted === null) {
-    booted = new KubeCluster({ ready: 0 });
+function bareCluster(flags: object): KubeCluster {
+  let booted = byFlags.get(JSON.stringify(flags));
+  if (booted === undefined) {
+    const apiserver = { flags: { ...UNNAMED, ...flags }, tokens: TOKENS };
+    booted = new KubeCluster({ ready: 0, cluster: { nodes: 1, apiserver } });
+    byFlags.set(JSON.stringify(flags), booted);
     for (const id of booted.entities(/^(scheduler|controllers|kubelet)\//))
       booted.tell(id, { type: 'STOP' });
     booted.until(3);

@@ -1,0 +1,105 @@
+import { allowsAll, FLAGS, type FlagValues, fieldsOf, isIPv4 } from '../flags';
+import type { Machine, Options, TokenUser } from '../types';
+import { FLAG_NAMES, type Flags } from '../verbs';
+import { faultOfOrigins } from './cors';
+
+/** What a starting server makes of its command line and its files. The texts are recorded from 1.34.3. */
+
+/** A text = the last words of a server that does not start. */
+export function optionsOf(machine: Machine): Options | string {
+  const values = valuesOf(machine.flags);
+  if (typeof values === 'string') return values;
+  const faults = faultsOf(values);
+  if (faults.length > 0) return faults.length === 1 ? faults.join() : `[${faults.join(', ')}]`;
+  const tokens = tokensOf(values['token-auth-file'], machine.tokens);
+  if (typeof tokens === 'string') return tokens;
+  return {
+    ...values,
+    'anonymous-auth': values['anonymous-auth'] && !allowsAll(machine.flags),
+    tokens,
+  };
+}
+
+function valuesOf(flags: Flags): FlagValues | string {
+  const values: Record<string, unknown> = {};
+  for (const name of FLAG_NAMES) {
+    const text = flags[name] ?? FLAGS[name].usual;
+    const value = FLAGS[name].read(text);
+    if (value instanceof Error)
+      return `invalid argument ${JSON.stringify(text)} for "--${name}" flag: ${value.message}`;
+    values[name] = value;
+  }
+  return values as FlagValues; // each was read by its own record
+}
+
+/** All that are found, in the order of cmd/kube-apiserver/app/options/validation.go. */
+function faultsOf(values: FlagValues): string[] {
+  const [base = '', bits = ''] = values['service-cluster-ip-range'].split(/[/,]/);
+  if (!isIPv4(base) || !/^([12]?\d|3[0-2])$/.test(bits))
+    return ['service-cluster-ip-range[0] is not a valid cidr'];
+  const count = values['apiserver-count'];
+  return [
+    ...(['max-requests-inflight', 'max-mutating-requests-inflight', 'request-timeout'] as const)
+      .filter((name) => values[name] < 0)
+      .map((name) => `--${name} can not be negative value`),
+    faultOfOrigins(values['cors-allowed-origins']),
+    ...faultsOfModes(values['authorization-mode']),
+    ...faultsOfPlugins(values),
+    count > 0 ? '' : `--apiserver-count should be a positive number, but value '${count}' provided`,
+  ].filter((fault) => fault !== '');
+}
+
+function faultsOfModes(modes: readonly string[]): string[] {
+  const faults = modes.map((mode) => {
+    if (['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC'].includes(mode)) return '';
+    if (mode !== 'ABAC' && mode !== 'Webhook')
+      return `authorization-mode "${mode}" is not a valid mode`;
+    const file = mode === 'ABAC' ? 'policy' : 'config';
+    return `authorization-mode ${mode}'s authorization ${file} file not passed`;
+  });
+  if (new Set(modes).size < modes.length)
+    faults.push(`authorization-mode ["${modes.join('" "')}"] has mode specified more than once`);
+  return faults;
+}
+
+/** All that the real server knows (its --help). */
+const PLUGINS = `AlwaysAdmit AlwaysDeny AlwaysPullImages CertificateApproval CertificateSigning
+  CertificateSubjectRestriction ClusterTrustBundleAttest DefaultIngressClass DefaultStorageClass
+  DefaultTolerationSeconds DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration ImagePolicyWebhook
+  LimitPodHardAntiAffinityTopology LimitRanger MutatingAdmissionPolicy MutatingAdmissionWebhook
+  NamespaceAutoProvision NamespaceExists NamespaceLifecycle NodeRestriction OwnerReferencesPermissionEnforcement
+  PersistentVolumeClaimResize PodNodeSelector PodSecurity PodTolerationRestriction PodTopologyLabels Priority
+  ResourceQuota RuntimeClass ServiceAccount StorageObjectInUseProtection TaintNodesByCondition
+  ValidatingAdmissionPolicy ValidatingAdmissionWebhook`.split(/\s+/);
+
+function faultsOfPlugins(values: FlagValues): string[] {
+  const [on, off] = ['enable-admission-plugins', 'disable-admission-plugins'] as const;
+  const faults = [on, off].flatMap((flag) =>
+    values[flag]
+      .filter((name) => !PLUGINS.includes(name))
+      .map((name) => `${flag} plugin "${name}" is unknown`),
+  );
+  const both = values[on].filter((name) => values[off].includes(name)).sort();
+  if (both.length > 0) faults.push(`[${both.join(' ')}] in ${on} and ${off} overlapped`);
+  return faults;
+}
+
+const missing = (path: string) => `open ${path}: no such file or directory`;
+
+/** Of two lines with one token the last holds (authentication/token/tokenfile). */
+function tokensOf(path: string, file: string | null): readonly TokenUser[] | string {
+  if (path === '') return [];
+  if (file === null) return missing(path);
+  const users = new Map<string, TokenUser>();
+  for (const line of file.split(/\r?\n/).filter((one) => one !== '')) {
+    const fields = fieldsOf(line);
+    const [token = '', name = '', uid, groups] = fields;
+    if (uid === undefined)
+      return `token file '${path}' must have at least 3 columns (token, user name, user uid), found ${fields.length}`;
+    if (token !== '') users.set(token, { token, name, uid, groups: groups?.split(',') ?? [] });
+  }
+  return [...users.values()];
+}
+
+/** Of a server that has not started yet; the defaults have no fault. */
+export const NO_OPTIONS = optionsOf({ address: '192.168.0.1', flags: {}, tokens: null }) as Options;
