@@ -29,6 +29,7 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
     ...(await (await import('./bench/branches')).benchBranches()),
   }),
   cluster: benchCluster,
+  apiserver: async () => (await import('./bench/apiserver')).benchApiServer(),
   scheduler: async () => (await import('./bench/scheduler')).benchScheduler(),
   cap: benchCap,
   etcd: benchEtcd,
