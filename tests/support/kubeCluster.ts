@@ -1,7 +1,8 @@
 import { decode } from '../../src/components/apiserver/sim/etcd';
 import { membersIn } from '../../src/components/etcd/members';
 import { keysAt, prefixInterval } from '../../src/components/etcd/mvcc/keys';
-import type { KubectlState, Running } from '../../src/components/kubectl/types';
+import type { KubectlState, Running, Speaker } from '../../src/components/kubectl/types';
+import { spoken } from '../../src/components/kubectl/verbs';
 import { processKinds, verbOf } from '../../src/components/list';
 import { aroundOf } from '../../src/components/machines';
 import type { ClusterSpec } from '../../src/components/spec';
@@ -185,8 +186,9 @@ export class KubeCluster {
     path: string,
     body?: unknown,
     headers: Ask['headers'] = {},
+    by?: Speaker,
   ): ApiResponse {
-    const ask: Ask = { method, path, headers, ...(body !== undefined && { body }) };
+    const ask = spoken({ method, path, headers, ...(body !== undefined && { body }) }, by);
     const asked = this.events.length;
     this.tell('kubectl/kubectl', { type: 'ASK', ask } as never);
     let id: unknown = null;

@@ -1,3 +1,5 @@
+import type { InferOutput } from 'valibot';
+import type { speaker } from './schema';
 import type { Micros } from '../../kernel/types';
 import type { Ask, Connection } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
@@ -23,8 +25,12 @@ export type KubectlBody =
   | { readonly type: 'HANG_UP'; readonly request: string }
   | { readonly type: 'RUN'; readonly order: Order };
 
+/** Who speaks, where it is not the cluster's administrator. */
+export type Speaker = InferOutput<typeof speaker>;
+
 /** What stands behind `kubectl`. */
-export type Order =
+export type Order = Task & { readonly by?: Speaker };
+type Task =
   | {
       readonly verb: 'apply';
       readonly objects: readonly Manifest[];

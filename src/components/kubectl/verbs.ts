@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Ask } from '../../kube/client/apiClient';
 import type { Pod } from '../../kube/types';
 import type { NodeView, PodView, WorkloadView } from '../apiserver/objects';
 import { integer } from '../values';
@@ -13,8 +14,8 @@ import {
   the,
   verb,
 } from '../verb';
-import { manifests } from './schema';
-import type { KubectlBody, Manifest, Named, Order } from './types';
+import { manifests, speaker } from './schema';
+import type { KubectlBody, Manifest, Named, Order, Speaker } from './types';
 
 /** What is done to a Kubernetes cluster from outside: through its API server, as everybody does it. */
 
@@ -24,8 +25,30 @@ function tell(body: KubectlBody): readonly Addressed[] {
   return [{ to: 'kubectl/kubectl', body }];
 }
 
-function run(order: Order): readonly Addressed[] {
-  return tell({ type: 'RUN', order });
+function run(order: Order, by: Speaker): readonly Addressed[] {
+  return tell({ type: 'RUN', order: by === undefined ? order : { ...order, by } });
+}
+
+/** A request as that speaker sends it. A header that is sent several times has its values behind commas. */
+export function spoken(ask: Ask, by: Speaker): Ask {
+  if (by === undefined) return ask;
+  const { token, user, groups = [], anonymous, as, asGroups = [] } = by;
+  return {
+    ...ask,
+    ...(anonymous && { credentials: null }),
+    ...(token !== undefined && { credentials: { token } }),
+    ...(user !== undefined && { credentials: { certificate: { commonName: user, organizations: groups } } }),
+    headers: {
+      ...ask.headers,
+      ...lowered(by.headers),
+      ...(as !== undefined && { 'impersonate-user': as }),
+      ...(asGroups.length > 0 && { 'impersonate-group': asGroups.join(', ') }),
+    },
+  };
+}
+
+function lowered(headers: Ask['headers'] = {}): Record<string, string> {
+  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 }
 
 /** What errors call what is typed in and no file. */
@@ -33,6 +56,13 @@ const STDIN = 'STDIN';
 
 /** A command as one would type it. */
 export function lineOf(order: Order): string {
+  const { token, anonymous, user = anonymous && 'nobody', as, asGroups = [] } = order.by ?? {};
+  const flags = [...Object.entries({ token, user, as }), ...asGroups.map((one) => ['as-group', one])];
+  const given = flags.flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`));
+  return [taskOf(order), ...given].join(' ');
+}
+
+function taskOf(order: Order): string {
   switch (order.verb) {
     case 'apply':
       return `kubectl apply -f ${order.file === STDIN ? '-' : order.file}`;
@@ -109,8 +139,8 @@ const apply = verb('apply', {
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'mode' }, data: { a: 'b' } },
     ],
   },
-  fields: { objects: v.pipe(manifests, v.minLength(1, 'write at least one manifest')) },
-  direct: ({ objects }) => run({ verb: 'apply', objects, file: STDIN }),
+  fields: { objects: v.pipe(manifests, v.minLength(1, 'write at least one manifest')), by: speaker },
+  direct: ({ objects, by }) => run({ verb: 'apply', objects, file: STDIN }, by),
   label: ({ objects }) => `kubectl apply ${namesOf(objects)}`,
   words: {
     en: ({ objects }) => `apply ${namesOf(objects)}`,
@@ -133,10 +163,10 @@ const remove = verb('delete', {
   about:
     'kubectl delete: one object, or all of a type that a selector chooses; with `first` only so many.',
   example: { object: 'pod', selector: 'app=web', first: 1 },
-  fields: { ...named, gracePeriod: v.optional(v.nullable(integer(0, 86_400)), null) },
+  fields: { ...named, gracePeriod: v.optional(v.nullable(integer(0, 86_400)), null), by: speaker },
   refuses: refusesBoth,
   direct: ({ gracePeriod, ...fields }) =>
-    run({ verb: 'delete', object: namedBy(fields), gracePeriod }),
+    run({ verb: 'delete', object: namedBy(fields), gracePeriod }, fields.by),
   label: ({ gracePeriod, ...fields }) =>
     lineOf({ verb: 'delete', object: namedBy(fields), gracePeriod }),
   words: {
@@ -172,9 +202,9 @@ const scale = verb('scale', {
   on: 'kubernetes',
   about: 'kubectl scale: how many pods a Deployment or a ReplicaSet shall have.',
   example: { object: 'deployment/web', replicas: 5 },
-  fields: { ...named, replicas: integer(0, 10_000) },
+  fields: { ...named, replicas: integer(0, 10_000), by: speaker },
   refuses: refusesBoth,
-  direct: ({ replicas, ...fields }) => run({ verb: 'scale', object: namedBy(fields), replicas }),
+  direct: ({ replicas, ...fields }) => run({ verb: 'scale', object: namedBy(fields), replicas }, fields.by),
   label: ({ replicas, ...fields }) => lineOf({ verb: 'scale', object: namedBy(fields), replicas }),
   words: {
     en: (action) => `scale ${told(action)} to ${action.replicas}`,
@@ -220,8 +250,8 @@ const cordon = verb('cordon', {
   on: 'kubernetes',
   about: 'kubectl cordon: no further pod is placed on a node; those that are there stay.',
   example: { node: 'node-a' },
-  fields: { node },
-  direct: (action) => run({ verb: 'cordon', node: action.node }),
+  fields: { node, by: speaker },
+  direct: (action) => run({ verb: 'cordon', node: action.node }, action.by),
   label: (action) => `kubectl cordon ${action.node}`,
   words: {
     en: (action) => `cordon ${action.node}`,
@@ -246,8 +276,8 @@ const uncordon = verb('uncordon', {
   on: 'kubernetes',
   about: 'kubectl uncordon: pods can be placed on a node again.',
   example: { node: 'node-a' },
-  fields: { node },
-  direct: (action) => run({ verb: 'uncordon', node: action.node }),
+  fields: { node, by: speaker },
+  direct: (action) => run({ verb: 'uncordon', node: action.node }, action.by),
   label: (action) => `kubectl uncordon ${action.node}`,
   words: {
     en: (action) => `uncordon ${action.node}`,
@@ -282,8 +312,8 @@ function marking<const N extends 'label' | 'taint'>(
     on: 'kubernetes',
     about: `kubectl ${name} node: puts ${name}s on a node; \`${off}\` takes one off.`,
     example: { node: 'node-a', changes: [on] },
-    fields: { node, changes: v.pipe(v.array(change, help), v.minLength(1, help), v.maxLength(20)) },
-    direct: (action) => run({ verb: name, node: action.node, changes: action.changes }),
+    fields: { node, changes: v.pipe(v.array(change, help), v.minLength(1, help), v.maxLength(20)), by: speaker },
+    direct: (action) => run({ verb: name, node: action.node, changes: action.changes }, action.by),
     label: (action) => lineOf({ ...action, verb: name }),
     words: {
       en: (action) => `${name} ${action.node} ${action.changes.join(' ')}`,
@@ -427,7 +457,7 @@ function offer(
 
 const request = verb('request', {
   on: 'kubernetes',
-  about: 'Sends one HTTP request to the API server, as any client could.',
+  about: 'Sends one HTTP request to the API server, as any client could. `by` says who speaks, here as with the verbs of kubectl: `{ token }`, `{ user, groups }` (a certificate) or `{ anonymous: true }`, and beside them `as`, `asGroups`, `headers`.',
   example: { method: 'GET', path: '/api/v1/nodes' },
   fields: {
     method: v.optional(v.picklist(METHODS, `write one of ${METHODS.join(', ')}`), 'GET'),
@@ -438,9 +468,10 @@ const request = verb('request', {
     ),
     body: v.optional(v.unknown()),
     headers: v.optional(v.record(v.string(), v.string()), {}),
+    by: speaker,
   },
-  direct: ({ method, path, body, headers }) =>
-    tell({ type: 'ASK', ask: { method, path, headers, ...(body !== undefined && { body }) } }),
+  direct: ({ method, path, body, headers, by }) =>
+    tell({ type: 'ASK', ask: spoken({ method, path, headers: lowered(headers), ...(body !== undefined && { body }) }, by) }),
   label: ({ method, path }) => `${method} ${path}`,
   words: {
     en: ({ method, path }) => `send ${method} ${path}`,

@@ -50,6 +50,8 @@ export interface Ask {
   readonly path: string;
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
+  /** In place of the connection's own. */
+  readonly credentials?: Credentials;
   /** It gives up after so long; absent = it waits as long as the connection stands. In microseconds. */
   readonly timeout?: number;
 }

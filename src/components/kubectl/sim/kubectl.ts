@@ -13,7 +13,7 @@ import {
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
 import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from '../types';
-import { lineOf } from '../verbs';
+import { lineOf, spoken } from '../verbs';
 import { printComplaints } from './complaints';
 import { errandOf, type Terminal, type Wish } from './errands';
 
@@ -154,7 +154,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
     command = { ...command, output };
     if (!step.done) {
       keep(turn, command);
-      fulfil(turn, step.value, command.number);
+      fulfil(turn, step.value, command);
       return;
     }
     command = {
@@ -167,10 +167,10 @@ function proceed(turn: KubectlTurn, from: Running): void {
   }
 }
 
-function fulfil(turn: KubectlTurn, wish: Wish, number: number): void {
+function fulfil(turn: KubectlTurn, wish: Wish, { number, order }: Running): void {
   const what: ForCommand = { type: 'FOR_COMMAND', number };
   if (wish.kind === 'pause') wake(turn, `command/${number}`, wish.after, what);
-  else call(turn, wish.ask, what);
+  else call(turn, spoken(wish.ask, order.by), what);
 }
 
 /** Errors are told together, behind everything else. */
