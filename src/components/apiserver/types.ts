@@ -177,13 +177,44 @@ export interface InFlight {
   readonly isCurrent: boolean;
   /** The namespace as etcd has it, where the cache did not know it; null = not asked for. */
   readonly namespace: { readonly found: KubeObject | null } | null;
-  /** Of an eviction: what the server has last answered itself about the pod's budget. */
-  readonly budget?: Reply;
+  /** The body as it was decoded: each try begins with it. */
+  readonly sent: KubeObject | null;
+  /** What this try has made of the object, step by step. */
+  readonly mutations: readonly Mutation[];
+  /** The admission plugin that has refused it; '' = none. */
+  readonly refusedBy: string;
+  /** What stages and plugins have to tell the audit log. */
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly paused: Paused | null;
+  /** Id of the server's own request or timer that it waits for, '' = none; how many it has had; the last answer. */
+  readonly awaits: string;
+  readonly waits: number;
+  readonly heard: Reply | undefined;
+  /** An answer that holds if etcd has what the cache had. */
+  readonly unconfirmed: Reply | null;
   /** The revision that its answer must have seen; null = not known yet. */
   readonly revision: number | null;
   /** How often it was written in vain, because somebody else was quicker. */
   readonly tries: number;
   readonly warnings: readonly string[];
+}
+
+export interface Mutation {
+  /** `request` (the body, or the patched object), `defaults`, a plugin, a webhook, `strategy`. */
+  readonly by: string;
+  readonly object: KubeObject;
+}
+
+/** Where admission stands while one of its plugins waits. */
+interface Paused {
+  readonly plugin: string;
+  /** Its place among those that are asked. */
+  readonly at: number;
+  readonly object: KubeObject | null;
+  /** By plugin. */
+  readonly memos: Readonly<Record<string, unknown>>;
+  /** `repeated` = the first of two. */
+  readonly round: 'only' | 'repeated' | 'second';
 }
 
 /** An answer, or a refusal: then the body is a Status. */
@@ -204,7 +235,7 @@ export type Verdict =
       /** What the server asks itself for it. */
       readonly requests?: readonly ApiRequest[];
     }
-  | { readonly event: 'ANSWERED'; readonly reply: Reply };
+  | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlight };
 
 export interface Watcher {
   /** Of its request. */

@@ -43,9 +43,6 @@ export function isDryRun(flight: InFlight): boolean {
   return query.dryRun === 'All' || (verb === 'delete' && optionsOf(flight).dryRun?.[0] === 'All');
 }
 
-/** plugin/namespace/lifecycle, immortalNamespaces. */
-const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);
-
 /** What becomes of an object that is deleted: it as it is marked, null = it goes, or why it may not. */
 export function ending(
   turn: ServerTurn,
@@ -54,8 +51,6 @@ export function ending(
   before: KubeObject,
 ): KubeObject | Status | null {
   const { name } = before.metadata;
-  if (kind.kind === 'Namespace' && IMMORTAL.has(name))
-    return forbidden(kind, name, 'this namespace may not be deleted');
   if (kind.kind === 'PriorityClass' && SYSTEM_CLASSES.some((one) => one.name === name))
     return forbidden(kind, name, 'this is a system priority class and cannot be deleted');
   const options = optionsOf(flight);

@@ -1,60 +1,60 @@
-import { type ApiRequest, pathOf } from '../../../kube/api';
+import { pathOf } from '../../../kube/api';
 import { UNCOUNTED, withAllowance } from '../../../kube/budgets';
 import { selects } from '../../../kube/labelSelectors';
 import { timestamp } from '../../../kube/time';
 import type { KubeList, Pod, PodDisruptionBudget, Status } from '../../../kube/types';
 import { budgetKind } from '../kinds/budgetKind';
-import type { InFlight, Verdict } from '../types';
-import { isDryRun } from './deleting';
-import type { ServerTurn } from './etcd';
-import { failure, forbidden, refuse, unknownError } from './status';
-
-/** Behind the id of an eviction: what the server asks itself for it. */
-export const FOR_BUDGET = '+budget';
+import { ALLOWED, type Attributes, type Decision, type Plugin } from './admission/plugin';
+import { failure, forbidden, unknownError } from './status';
 
 /** MaxDisruptedPodSize. */
 const DISRUPTED_MOST = 2000;
 
 /**
  * An eviction reads the pod's budget and takes one off it before it deletes, so that of two at once only one gets the
- * last (registry/core/pod/storage/eviction.go). null = the pod may go.
+ * last (registry/core/pod/storage/eviction.go). It is no plugin that a flag could name, but is asked after them, in their way.
  */
-export function askBudget(turn: ServerTurn, flight: InFlight, pod: Pod): Verdict | null {
+export const disruptionBudget: Plugin = {
+  name: 'PodDisruptionBudget',
+  handles: ['CREATE pods/eviction'],
+  validate: askBudget,
+};
+
+function askBudget({ turn, flight, heard, isDryRun }: Attributes): Decision {
+  // A try that came as far as etcd has had its share.
+  if (flight.tries > 0) return ALLOWED;
+  const pod = flight.existing as Pod; // mutation has found it
   const { namespace, name, labels, deletionTimestamp } = pod.metadata;
   const { phase = '' } = pod.status;
   if (deletionTimestamp !== undefined || ['Pending', 'Succeeded', 'Failed'].includes(phase))
-    return null;
-  const { budget: heard, request } = flight;
-  const asking = (ask: Pick<ApiRequest, 'method' | 'path' | 'body'>): Verdict => {
-    const { type, id, credentials } = request;
-    const own = { type, id: id + FOR_BUDGET, client: turn.self, credentials, ...ask };
-    return { event: 'WAITS', requests: [own] };
-  };
+    return ALLOWED;
   if (heard === undefined || heard.code === 409)
-    return asking({ method: 'GET', path: pathOf(budgetKind, { namespace }) });
-  if (heard.code >= 400) return { event: 'ANSWERED', reply: heard };
+    return { waits: { method: 'GET', path: pathOf(budgetKind, { namespace }) } };
+  if (heard.code >= 400) return { refused: heard.body as Status };
   const { items } = heard.body as Partial<KubeList<PodDisruptionBudget>>;
   // No list, but the budget as it was written.
-  if (items === undefined) return null;
+  if (items === undefined) return ALLOWED;
   const [budget, second] = items.filter(({ spec }) => selects(spec.selector, labels));
   if (second !== undefined)
-    return refuse(
-      unknownError(
+    return {
+      refused: unknownError(
         'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
       ),
-    );
-  if (budget === undefined || isNoLoss(pod, budget)) return null;
+    };
+  if (budget === undefined || isNoLoss(pod, budget)) return ALLOWED;
   const refused = refusalOf(budget);
-  if (refused !== null) return refuse(refused);
-  if (isDryRun(flight)) return null;
+  if (refused !== null) return { refused };
+  if (isDryRun) return ALLOWED;
   const { status = UNCOUNTED } = budget;
   const time = timestamp(turn.state.epoch, turn.now);
   const noted = { ...status, disruptedPods: { ...status.disruptedPods, [name]: time } };
-  return asking({
-    method: 'PUT',
-    path: pathOf(budgetKind, { ...budget.metadata, sub: 'status' }),
-    body: withAllowance({ ...budget, status: noted }, status.disruptionsAllowed - 1, time),
-  });
+  return {
+    waits: {
+      method: 'PUT',
+      path: pathOf(budgetKind, { ...budget.metadata, sub: 'status' }),
+      body: withAllowance({ ...budget, status: noted }, status.disruptionsAllowed - 1, time),
+    },
+  };
 }
 
 /** A pod that is not ready was not counted. */

@@ -6,11 +6,10 @@ import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { kindAt } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
-import { admit } from './admissionPlugins';
+import { admit } from './admission/chain';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn } from './etcd';
-import { FOR_BUDGET } from './eviction';
 import { checkOptions, negotiate } from './negotiation';
 import { describeObjects } from './openapi';
 import { page, read, registryKey } from './reading';
@@ -66,6 +65,15 @@ export function receive(turn: ServerTurn, request: ApiRequest): void {
     existing: null,
     isCurrent: false,
     namespace: null,
+    sent: null,
+    mutations: [],
+    refusedBy: '',
+    annotations: {},
+    paused: null,
+    awaits: '',
+    waits: 0,
+    heard: undefined,
+    unconfirmed: null,
     revision: null,
     tries: 0,
     warnings: [],
@@ -93,7 +101,7 @@ export function advance(turn: ServerTurn, from: InFlight): void {
     if (verdict.event !== 'ANSWERED') flight = moved(flight, verdict.event);
     // What the cache says means nothing until etcd has confirmed it (storage/etcd3/store.go, GuaranteedUpdate).
     else if (JUDGING.has(flight.stage) && flight.existing !== null && !flight.isCurrent) {
-      keep(turn, flight.stage === 'mutation' ? flight : moved(flight, 'CONFLICTED'));
+      keep(turn, { ...flight, unconfirmed: verdict.reply });
       askObject(turn, flight);
       return;
     } else {
@@ -136,11 +144,7 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   });
   // What it has asked itself it does not send over the network.
   if (request.client === turn.self) {
-    if (request.id.endsWith(FOR_BUDGET)) {
-      const eviction = inFlight.find((one) => one.request.id + FOR_BUDGET === request.id);
-      if (eviction !== undefined) advance(turn, { ...eviction, budget: answer });
-      return;
-    }
+    if (resumeWaiting(turn, request.id, answer)) return;
     const collection = collectionDone(turn, flight);
     if (collection !== null) reply(turn, collection.flight, collection.reply);
     return;
@@ -154,6 +158,13 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
     ...(warnings.length > 0 && { warnings }),
   };
   turn.effects.push({ kind: 'send', to: request.client, body: response });
+}
+
+/** A request of the server's own is answered, or a time is over. Returns whether anybody has waited for that. */
+export function resumeWaiting(turn: ServerTurn, id: string, heard?: Reply): boolean {
+  const waiting = turn.state.inFlight.filter(({ awaits }) => awaits === id);
+  for (const flight of waiting) advance(turn, { ...flight, awaits: '', heard });
+  return waiting.length > 0;
 }
 
 /** In the form that the client has asked for. */
@@ -188,7 +199,17 @@ export function resume(turn: ServerTurn, call: EtcdCall, answer: ResponseBody): 
   const found = kvs[0] === undefined ? null : decode(kvs[0]);
   if (call.what === 'namespace') advance(turn, { ...flight, namespace: { found } });
   else if (call.what === 'revision') advance(turn, { ...flight, revision: rev });
-  else advance(turn, { ...flight, existing: found, isCurrent: true });
+  else confirm(turn, flight, found);
+}
+
+/** Nobody is asked twice about the same object: a webhook that does not answer would take its time again. */
+function confirm(turn: ServerTurn, flight: InFlight, found: KubeObject | null): void {
+  const { unconfirmed, existing, stage } = flight;
+  const current = { ...flight, existing: found, isCurrent: true, unconfirmed: null };
+  if (unconfirmed === null) advance(turn, current);
+  else if (found?.metadata.resourceVersion === existing?.metadata.resourceVersion)
+    reply(turn, current, unconfirmed);
+  else advance(turn, { ...current, refusedBy: '', stage: nextStage(stage, 'CONFLICTED') });
 }
 
 function written(turn: ServerTurn, flight: InFlight, { succeeded, responses, rev }: TxnResponse) {

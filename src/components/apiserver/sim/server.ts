@@ -26,7 +26,8 @@ import {
   isFounded,
   leased,
 } from './housekeeping';
-import { advance, expire, receive, reply, resume, resumeReaders } from './pipeline';
+import type { WaitOver } from './loopback';
+import { advance, expire, receive, reply, resume, resumeReaders, resumeWaiting } from './pipeline';
 import { checkProgress, type LateBody, tooLate } from './reading';
 import { refusal, unknownError } from './status';
 
@@ -112,6 +113,9 @@ function hear(turn: ServerTurn): void {
       return;
     case 'PROGRESS':
       checkProgress(turn);
+      return;
+    case 'WAIT_OVER':
+      resumeWaiting(turn, (body as WaitOver).id);
       return;
     case 'TOO_LATE':
       giveUp(turn, (body as LateBody).id);

@@ -6,11 +6,12 @@ import { type Causes, invalidValue } from '../kinds/causes';
 import { fieldOf, type Kind, withField } from '../kinds/kind';
 import { metadataCauses } from '../kinds/metadataRules';
 import type { InFlight, Reply, Verdict } from '../types';
-import { admitted, amended, drawBelow, drawName, namespaceOf } from './admissionPlugins';
+import { mutate, mutatedBy, shownOf } from './admission/chain';
+import { namespaceOf } from './admission/plugin';
 import { decodeAs } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
+import { drawName, drawUid } from './draws';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
-import { askBudget } from './eviction';
 import { leaseFor } from './housekeeping';
 import { contentTypeOf } from './negotiation';
 import { isFields, jsonPatched, mergePatched, strategicPatched } from './patching';
@@ -66,7 +67,10 @@ export function decodeBody(_turn: ServerTurn, flight: InFlight): Verdict {
   if (isStatus(read.object)) return refuse(read.object);
   // An eviction is a deletion that asks first whether the pod can be missed.
   const asked = info.subresource === 'eviction' ? ({ ...info, verb: 'delete' } as const) : info;
-  return { event: 'PASSED', flight: { ...flight, ...read, object: read.object, info: asked } };
+  return {
+    event: 'PASSED',
+    flight: { ...flight, ...read, object: read.object, sent: read.object, info: asked },
+  };
 }
 
 type Expected = Pick<Kind, 'apiVersion' | 'kind'>;
@@ -143,12 +147,21 @@ export function intend(turn: ServerTurn, flight: InFlight): Verdict {
   const { info, isCurrent, request } = flight;
   if (info.verb === 'deletecollection')
     return isCurrent ? deleteCollection(turn, flight, kind) : askPage(turn, flight, kind, 0);
+  const needsNamespace = kind.isNamespaced && request.method !== 'DELETE';
+  if (needsNamespace && flight.namespace === null && namespaceOf(turn, flight) === null) {
+    const key = `${REGISTRY}namespaces/${info.namespace}`;
+    askEtcd(turn, rangeOf({ key, end: '' }), 'namespace', request.id);
+    return WAITS;
+  }
   if (info.verb === 'create' && info.subresource === '') return create(turn, flight, kind);
   const key = registryKey(kind, info.namespace, info.name);
   // Who deletes looks at etcd first (store.go, Delete); who writes trusts the cache until it is refused.
   const cached = info.verb === 'delete' ? null : (turn.state.cache.objects.get(key) ?? null);
-  const before = isCurrent ? flight.existing : cached;
-  if (before !== null) return change(turn, { ...flight, existing: before }, kind, before);
+  const before = isCurrent || flight.paused !== null ? flight.existing : cached;
+  if (before !== null) {
+    const judged = { ...flight, existing: before };
+    return { flight: judged, ...change(turn, judged, kind, before) };
+  }
   if (!isCurrent) {
     askEtcd(turn, rangeOf({ key, end: '' }), 'object', request.id);
     return WAITS;
@@ -156,7 +169,7 @@ export function intend(turn: ServerTurn, flight: InFlight): Verdict {
   if (info.verb !== 'update' || info.subresource !== '' || !kind.isCreatedByUpdate)
     return refuse(notFound(kind, info.name));
   // Who names a uid means an object that has gone, and no new one.
-  const wanted = flight.object as KubeObject; // decoded before
+  const wanted = flight.sent as KubeObject; // decoded before
   const nobody = { ...wanted, metadata: { ...wanted.metadata, uid: '' } };
   const stale = wanted.metadata.uid ? versionRefusal(kind, flight, wanted, nobody) : null;
   return stale === null ? create(turn, flight, kind) : refuse(stale);
@@ -178,63 +191,58 @@ function create(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     // Another try would find the same.
     return refuse({ ...refused, message: `${prefix}${refused.message}` });
   }
-  const { namespace } = info;
-  if (
-    kind.isNamespaced &&
-    flight.namespace === null &&
-    namespaceOf(turn, flight, namespace) === null
-  ) {
-    const key = `${REGISTRY}namespaces/${namespace}`;
-    askEtcd(turn, rangeOf({ key, end: '' }), 'namespace', request.id);
-    return WAITS;
-  }
-  const body = flight.object as KubeObject; // decoded before
-  const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...wanted } = body.metadata;
-  const metadata: ObjectMeta = {
-    ...wanted,
-    name: isDrawn ? drawName(turn, generateName) : name,
-    ...(kind.isNamespaced && { namespace }),
+  const body = flight.sent as KubeObject; // decoded before
+  // Plugins that mutate see neither a drawn name nor a uid (endpoints/handlers/create.go).
+  const own = {
+    ...(isDrawn && { name: drawName(turn, generateName) }),
     uid: drawUid(turn),
     creationTimestamp: timestamp(turn.state.epoch, turn.now),
     resourceVersion: '',
     ...(kind.renewed !== null && { generation: 1 }),
   };
-  const object = admitted(turn, kind.defaulted({ ...body, metadata }), flight);
-  if (isStatus(object)) return refuse(object);
-  return {
-    event: 'PASSED',
-    flight: { ...flight, object: kind.created(object), existing: null },
-  };
-}
-
-function drawUid(turn: ServerTurn): string {
-  const bits = Array.from({ length: 4 }, () =>
-    drawBelow(turn, 2 ** 32)
-      .toString(16)
-      .padStart(8, '0'),
+  const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...wanted } = body.metadata;
+  const metadata = { ...wanted, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
+  const asked = admitted(turn, { ...flight, existing: null }, { ...body, metadata }, null);
+  if ('event' in asked) return asked;
+  const named = { ...asked.object, metadata: { ...asked.object.metadata, ...own } };
+  // Some defaults are made of the name.
+  return prepared(
+    asked.flight,
+    kind.created(isDrawn && !kind.isNamespaced ? kind.defaulted(named) : named),
   );
-  const [, a, b, c, d, e, f] = /^(.{8})(.{4}).(.{3})(.)(.{3})(.{12})$/.exec(bits.join('')) ?? [];
-  // Version 4, and the variant of RFC 9562.
-  const variant = (8 + (Number.parseInt(d ?? '0', 16) % 4)).toString(16);
-  return `${a}-${b}-4${c}-${variant}${e}-${f}`;
 }
 
-function change(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject): Verdict {
-  const { info } = flight;
+/** What defaults and mutating admission make of what was asked for. */
+function admitted(turn: ServerTurn, from: InFlight, asked: KubeObject, before: KubeObject | null) {
+  const { kind, info, paused } = from;
+  const object = info.subresource === '' ? (kind as Kind).defaulted(asked) : asked;
+  const mutations = [{ by: 'request', object: asked }];
+  const flight = paused === null ? mutatedBy({ ...from, mutations }, 'defaults', object) : from;
+  const result = mutate(turn, flight, { object, before });
+  return 'event' in result ? result : { flight: result.flight, object: result.object ?? object };
+}
+
+/** The kind's own rules have had the last word. */
+function prepared(flight: InFlight, object: KubeObject): Verdict {
+  return { event: 'PASSED', flight: { ...mutatedBy(flight, 'strategy', object), object } };
+}
+
+function change(turn: ServerTurn, from: InFlight, kind: Kind, before: KubeObject): Verdict {
+  const { info } = from;
   if (info.verb === 'delete') {
-    const held = info.subresource === 'eviction' ? askBudget(turn, flight, before as Pod) : null;
-    if (held !== null) return held;
-    const ended = ending(turn, flight, kind, before);
+    const asked = mutate(turn, from, shownOf(from));
+    if ('event' in asked) return asked;
+    const ended = ending(turn, from, kind, before);
     return isStatus(ended)
       ? refuse(ended)
-      : { event: 'PASSED', flight: { ...flight, object: ended } };
+      : { event: 'PASSED', flight: { ...asked.flight, object: ended } };
   }
-  const { object: wanted, warnings } = wish(turn, flight, kind, before);
-  if (isStatus(wanted)) return refuse(wanted);
-  const wrong = nameError(flight, wanted);
-  if (wrong !== '') return refuse(badRequest(wrong));
+  const wished = wish(turn, from, kind, before);
+  if ('event' in wished) return wished;
+  const { object: wanted, flight } = wished;
+  if (isStatus(wanted)) return { ...refuse(wanted), flight };
   const stale = versionRefusal(kind, flight, wanted, before);
-  if (stale !== null) return refuse(stale);
+  if (stale !== null) return { ...refuse(stale), flight };
   const asked = { ...wanted, metadata: metadataOf(wanted.metadata, before.metadata) };
   const object = endpointOf(turn, flight, kind, asked, before);
   const isRenewed = info.subresource !== 'status' && info.subresource !== 'binding';
@@ -243,7 +251,7 @@ function change(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObje
     isRenewed && kind.renewed?.(object, before) === true
       ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
       : object;
-  return { event: 'PASSED', flight: { ...flight, object: counted, warnings } };
+  return prepared(flight, counted);
 }
 
 /** What of a change its endpoint may write. */
@@ -263,7 +271,7 @@ function endpointOf(
     case 'finalize':
       return withField(before, 'spec', fieldOf(asked, 'spec'));
     default:
-      return kind.updated(amended(kind.defaulted(asked)), before);
+      return kind.updated(asked, before);
   }
 }
 
@@ -332,19 +340,23 @@ function versionRefusal(
   ]);
 }
 
-function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject): Typed {
-  const { info, warnings, object } = flight;
-  if (info.subresource === 'binding')
-    return { object: bound(turn, flight, before as Pod), warnings };
+/** The whole object as its writer wants it, once mutating admission has seen what the endpoint takes. */
+function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject) {
+  const { info, sent } = flight;
   const isScale = info.subresource === 'scale';
+  const isBinding = info.subresource === 'binding';
   const shown = isScale ? scaleOf(before) : before;
-  const read =
+  const { object, warnings } =
     info.verb === 'patch'
       ? patched(flight, isScale ? SCALE : kind, shown)
-      : { object: object as KubeObject, warnings }; // decoded before
-  return isScale && !isStatus(read.object)
-    ? { ...read, object: scaled(read.object, before) }
-    : read;
+      : { object: sent as KubeObject, warnings: flight.warnings }; // decoded before
+  if (isStatus(object)) return refuse(object);
+  const wrong = nameError(flight, object);
+  if (wrong !== '') return refuse(badRequest(wrong));
+  const asked = admitted(turn, { ...flight, warnings }, object, isBinding ? null : shown);
+  if ('event' in asked) return asked;
+  if (isBinding) return { ...asked, object: bound(turn, flight, before as Pod) };
+  return isScale ? { ...asked, object: scaled(asked.object, before) } : asked;
 }
 
 function patched(flight: InFlight, expected: Expected, before: KubeObject): Typed {
