@@ -14,6 +14,8 @@ export type Credentials =
       };
     }
   | { readonly token: string }
+  /** A controller's token, as a fact: it is that of this service account of kube-system. */
+  | { readonly account: string }
   | null;
 
 export interface ApiRequest {

@@ -124,6 +124,8 @@ export interface WatchCache {
   /** Of the store: everything up to it is in the cache. */
   readonly revision: number;
   readonly objects: SortedMap<KubeObject>;
+  /** Keys of objects by whom they concern: see `access/relations.ts`. */
+  readonly relations: SortedMap<string>;
   /** The newest changes, for whoever wants to go on from an older revision. */
   readonly window: AppendList<CacheChange>;
   /** Nothing older than this can be watched from. */
@@ -186,7 +188,35 @@ export interface RequestInfo {
 
 export interface User {
   readonly name: string;
+  readonly uid?: string;
+  readonly extra?: Readonly<Record<string, readonly string[]>>;
   readonly groups: readonly string[];
+}
+
+/** What authentication has found. */
+export interface Identity {
+  /** What was shown; of a token, where it was looked for. */
+  readonly by: 'certificate' | 'token file' | 'service account' | 'nothing';
+  /** null = nobody: 401. */
+  readonly user: User | null;
+  /** Why a token is no good. It goes into the server's log, never to the client. */
+  readonly error: string;
+  readonly audiences?: readonly string[];
+}
+
+/** What somebody wants to do, as authorizers are asked it (authorization/authorizer, Attributes). */
+export interface Attributes extends Omit<RequestInfo, 'verb' | 'query' | 'version'> {
+  readonly verb: string;
+  readonly fieldSelector?: string;
+}
+
+/** What one mode of authorization has said. None of them forbids: it allows, or leaves it to the next. */
+export interface Decision {
+  /** `Node`, `RBAC`, `AlwaysAllow`, `AlwaysDeny`; `system:masters` for that group, about which no mode is asked. */
+  readonly mode: string;
+  readonly isAllowed: boolean;
+  /** Verbatim; '' = it gives none. */
+  readonly reason: string;
 }
 
 export interface InFlight {
@@ -196,8 +226,11 @@ export interface InFlight {
   readonly info: RequestInfo;
   /** Of its answer, whatever that will be. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** null before authentication. */
+  /** As whom it is judged: after impersonation another one than its `identity`. null before authentication. */
   readonly user: User | null;
+  readonly identity?: Identity;
+  /** Of authorization, or of an impersonation that was refused, in the order of the modes. */
+  readonly decisions?: readonly Decision[];
   /** null before routing, and for paths that are no resource. */
   readonly kind: Kind | null;
   /** What the body says; from mutation on what shall be stored, null = nothing any more. */

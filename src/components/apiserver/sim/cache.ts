@@ -5,6 +5,7 @@ import type { WatchResponseBody } from '../../etcd/kv/types';
 import { prefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import type { CacheChange, WatchCache } from '../types';
+import { relationsOf, withRelations } from './access/relations';
 import { askEtcd, decode, openStream, REGISTRY, rangeOf, type ServerTurn } from './etcd';
 
 /**
@@ -16,6 +17,7 @@ export const NO_CACHE: WatchCache = {
   isReady: false,
   revision: 0,
   objects: SortedMap.of(),
+  relations: SortedMap.of(),
   window: AppendList.of(),
   oldest: 0,
   stream: '',
@@ -56,6 +58,7 @@ export function filled(turn: ServerTurn, { kvs, rev }: RangeResponse): void {
     isReady: true,
     revision: rev,
     objects: SortedMap.of(kvs.map((kv) => [kv.key, decode(kv)] as const)),
+    relations: SortedMap.of(kvs.flatMap((kv) => relationsOf(kv.key, decode(kv)))),
     window: AppendList.of(),
     oldest: rev,
   });
@@ -69,13 +72,14 @@ export function hearCache(
   const { cache } = turn.state;
   if (!cache.isReady) return [];
   const changes: CacheChange[] = [];
-  let { objects } = cache;
+  let { relations, objects } = cache;
   for (const { type, kv } of events) {
     // It is part of what was read.
     if (kv.mod <= cache.revision) continue;
     const before = objects.get(kv.key) ?? null;
     const object = type === 'PUT' ? decode(kv) : null;
     objects = object === null ? objects.without(kv.key) : objects.with(kv.key, object);
+    relations = withRelations(relations, kv.key, object, before);
     changes.push({ key: kv.key, revision: kv.mod, object, before });
   }
   const grown = cache.window.append(...changes);
@@ -84,6 +88,7 @@ export function hearCache(
   const isFull = over > WINDOW / 10;
   setCache(turn, {
     objects,
+    relations,
     revision: Math.max(cache.revision, revision),
     window: isFull ? grown.drop(over) : grown,
     oldest: isFull ? (grown.at(over - 1)?.revision ?? cache.oldest) : cache.oldest,

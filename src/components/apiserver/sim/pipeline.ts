@@ -6,6 +6,8 @@ import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { kindAt } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
+import { authenticate } from './access/authentication';
+import { impersonate } from './access/authorization';
 import { admit } from './admission/chain';
 import { cors } from './cors';
 import { collectionDone } from './deleting';
@@ -33,7 +35,7 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
       ? { event: 'PASSED', flight: { ...flight, user: userOf(flight.request) } }
       : { event: 'WAITS' },
   audit: () => PASSED,
-  impersonation: () => PASSED,
+  impersonation: impersonate,
   fairness: () => PASSED,
   authorization: () => PASSED,
   routing: route,
@@ -252,14 +254,6 @@ export function expire(turn: ServerTurn): void {
     ({ since, stage }) => since + (stage === 'reading' ? MOST.read : MOST.write),
   );
   if (due.length > 0) wake(turn, 'deadline', Math.min(...due) - turn.now, { type: 'DEADLINE' });
-}
-
-/** A certificate's common name is the user, its organizations are the groups (authentication/request/x509). */
-function userOf({ credentials }: ApiRequest): InFlight['user'] {
-  if (credentials === null || 'token' in credentials)
-    return { name: 'system:anonymous', groups: ['system:unauthenticated'] };
-  const { commonName, organizations } = credentials.certificate;
-  return { name: commonName, groups: [...organizations, 'system:authenticated'] };
 }
 
 function route(turn: ServerTurn, flight: InFlight): Verdict {

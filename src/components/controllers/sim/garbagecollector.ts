@@ -11,6 +11,7 @@ import { ask, controller, type Desk, type Job, must, type Sync } from './syncing
  */
 export const garbageCollector = controller<Graph>({
   name: 'garbage-collector-controller',
+  account: 'generic-garbage-collector',
   workers: 20,
   retries: Number.POSITIVE_INFINITY,
   // Each deletion takes two requests (startGarbageCollectorController).
@@ -38,6 +39,7 @@ const ORPHAN = 'orphan';
 /** Owners that lie in no namespace. */
 const OF_CLUSTER: Readonly<Record<string, Cache>> = {
   Node: 'nodes',
+  ClusterRole: 'clusterroles',
   PersistentVolume: 'persistentvolumes',
   StorageClass: 'storageclasses',
   CSINode: 'csinodes',
@@ -46,6 +48,8 @@ const OF_CLUSTER: Readonly<Record<string, Cache>> = {
 /** Owners that can be asked for, by their kinds. */
 const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
+  ConfigMap: 'configmaps',
+  ServiceAccount: 'serviceaccounts',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
   PodDisruptionBudget: 'poddisruptionbudgets',

@@ -13,6 +13,7 @@ import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
+import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
 import { ephemeralVolumeController } from './ephemeral';
@@ -49,6 +50,9 @@ const CONTROLLERS: readonly Controller[] = [
   garbageCollector,
   podGarbageCollector,
   namespaceController,
+  serviceAccountController,
+  rootCaPublisher,
+  roleAggregation,
   disruptionController,
   volumeBinder,
   claimProtection,

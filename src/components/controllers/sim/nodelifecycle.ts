@@ -18,6 +18,7 @@ const SECOND = 1_000_000;
  */
 export const nodeLifecycleController = controller<Memory>({
   name: 'node-lifecycle-controller',
+  account: 'node-controller',
   signs: 'node-controller',
   // --node-monitor-period
   period: 5 * SECOND,

@@ -3,6 +3,7 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
+import { RBAC, type Role } from '../../../kube/rbac';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
   Deployment,
@@ -29,6 +30,9 @@ interface Kinds {
   readonly nodes: Node;
   readonly leases: Lease;
   readonly namespaces: Namespace;
+  readonly serviceaccounts: KubeObject;
+  readonly configmaps: KubeObject & { readonly data?: object };
+  readonly clusterroles: Role;
   readonly poddisruptionbudgets: PodDisruptionBudget;
   readonly persistentvolumes: PersistentVolume;
   readonly persistentvolumeclaims: PersistentVolumeClaim;
@@ -48,6 +52,9 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
     namespace: 'kube-node-lease',
   },
   namespaces: { apiVersion: 'v1', resource: 'namespaces' },
+  serviceaccounts: { apiVersion: 'v1', resource: 'serviceaccounts' },
+  configmaps: { apiVersion: 'v1', resource: 'configmaps' },
+  clusterroles: { apiVersion: `${RBAC}/v1`, resource: 'clusterroles' },
   poddisruptionbudgets: { apiVersion: 'policy/v1', resource: 'poddisruptionbudgets' },
   persistentvolumes: { apiVersion: 'v1', resource: 'persistentvolumes' },
   persistentvolumeclaims: { apiVersion: 'v1', resource: 'persistentvolumeclaims' },

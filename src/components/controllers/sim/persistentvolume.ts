@@ -32,6 +32,7 @@ import { ask, controller, type Desk, type Job, must, type Sync } from './syncing
  */
 export const volumeBinder = controller<Written>({
   name: 'persistentvolume-binder-controller',
+  account: 'persistent-volume-binder',
   signs: 'persistentvolume-controller',
   workers: 1,
   retries: 0,

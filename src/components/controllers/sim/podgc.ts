@@ -17,6 +17,7 @@ const THRESHOLD = 12_500;
 /** Removes pods that no kubelet will ever remove (pkg/controller/podgc). */
 export const podGarbageCollector = controller<Missed>({
   name: 'pod-garbage-collector-controller',
+  account: 'pod-garbage-collector',
   period: PERIOD,
   workers: 1,
   retries: 0,

@@ -15,6 +15,7 @@ import { ask, controller, type Desk, type Job, must, type Sync } from './syncing
 /** A deleted claim stays as long as a pod on a node names it, even one that has ended (volume/pvcprotection). */
 export const claimProtection = controller<null>({
   name: 'persistentvolumeclaim-protection-controller',
+  account: 'pvc-protection-controller',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
@@ -30,6 +31,7 @@ export const claimProtection = controller<null>({
 /** A deleted volume stays as long as it is bound (volume/pvprotection). */
 export const volumeProtection = controller<null>({
   name: 'persistentvolume-protection-controller',
+  account: 'pv-protection-controller',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,

@@ -39,6 +39,8 @@ import type {
 export interface Controller<M = unknown> {
   /** As `--controllers` and the events that it reports name it: `deployment-controller`. */
   readonly name: string;
+  /** The service account of kube-system with whose rights it asks, if that has another name. */
+  readonly account?: string;
   /** In its events, if it has another name there. */
   readonly signs?: string;
   /** It looks at everything when it begins, and again so long after each look: that key is `ROUND`. */
@@ -393,9 +395,10 @@ class Run implements Job {
     if (fork.open === 0) this.advance(fork.branch, fork.results);
   }
 
-  private send(request: Ask): void {
+  private send(wished: Ask): void {
     const { turn, worker, asked } = this;
-    const { name, rate = CLIENT_RATE } = this.controller;
+    const { name, account = name, rate = CLIENT_RATE } = this.controller;
+    const request = { ...wished, credentials: { account } };
     const { number } = this.syncing;
     const [wait, throttle] = reserve(stateOf(turn, name).throttle, rate, turn.now);
     setState(turn, name, { throttle });

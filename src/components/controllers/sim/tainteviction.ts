@@ -12,6 +12,7 @@ import { ask, controller, type Desk, type Job, type Sync } from './syncing';
 /** Deletes pods that do not tolerate a NoExecute taint of their node, or not any longer (pkg/controller/tainteviction). */
 export const taintEvictionController = controller<Plans>({
   name: 'taint-eviction-controller',
+  account: 'node-controller',
   workers: 8,
   retries: 0,
   memory: SortedMap.of(),

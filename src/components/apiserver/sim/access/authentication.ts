@@ -39,8 +39,8 @@ function identify(turn: ServerTurn, { credentials, headers }: ApiRequest): Ident
     credentials !== null && 'token' in credentials
       ? credentials.token
       : (/^\s*bearer (\S+)/i.exec(headers?.authorization ?? '')?.[1] ?? '');
-  if (token !== '') return bearerOf(turn, token, audiencesOf(turn));
-  return { by: 'nothing', user: turn.state.options.anonymousAuth ? ANONYMOUS : null, error: '' };
+  if (token !== '') return bearerOf(turn, token, [ISSUER]);
+  return { by: 'nothing', user: turn.state.options['anonymous-auth'] ? ANONYMOUS : null, error: '' };
 }
 
 function found(by: Identity['by'], user: User): Identity {
@@ -62,19 +62,18 @@ export function accountUser(namespace: string, name: string): User {
   };
 }
 
-/** Whom tokens for this server are meant for: without --api-audiences, their issuer. */
-export function audiencesOf({ state }: ServerTurn): readonly string[] {
-  return [state.options.serviceAccountIssuer];
-}
+/** --service-account-issuer; without --api-audiences it is also whom tokens for this server are meant for. */
+export const ISSUER = 'https://kubernetes.default.svc';
 
 const INVALID = 'invalid bearer token';
 
 /** Whose token it is, for one of those audiences. */
 export function bearerOf(turn: ServerTurn, token: string, wanted: readonly string[]): Identity {
-  const listed = turn.state.options.tokens.findLast((one) => one.token === token);
-  const own = wanted.filter((one) => audiencesOf(turn).includes(one));
-  if (listed !== undefined && own.length > 0)
-    return { ...found('token file', listed.user), audiences: own };
+  const listed = turn.state.options.tokens.find((one) => one.token === token);
+  if (listed !== undefined && wanted.includes(ISSUER)) {
+    const { token: _, ...user } = listed;
+    return { ...found('token file', user), audiences: [ISSUER] };
+  }
   const [, payload = '', signature] = token.split('.');
   if (!token.startsWith(`${HEADER}.`)) return { by: 'token file', user: null, error: INVALID };
   const by = 'service account';
@@ -83,7 +82,6 @@ export function bearerOf(turn: ServerTurn, token: string, wanted: readonly strin
     return refused('go-jose/go-jose: error in cryptographic primitive');
   // It is signed, so `tokenOf` has written it.
   const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as Claims;
-  if (claims.iss !== turn.state.options.serviceAccountIssuer) return { by, user: null, error: INVALID };
   const audiences = claims.aud.filter((one) => wanted.includes(one));
   if (audiences.length === 0)
     return refused(`token audiences ${goList(claims.aud)} is invalid for the target audiences ${goList(wanted)}`);

@@ -19,7 +19,7 @@ const PRIVILEGED: readonly Decision[] = [{ mode: MASTERS, isAllowed: true, reaso
 export function decide({ state }: ServerTurn, user: User, asked: Attributes): readonly Decision[] {
   if (user.groups.includes(MASTERS)) return PRIVILEGED;
   const decisions: Decision[] = [];
-  for (const mode of state.options.authorizationModes) {
+  for (const mode of state.options['authorization-mode']) {
     if (mode === 'Node') decisions.push(askNode(state.cache, user, asked));
     else if (mode === 'RBAC') decisions.push(askRbac(state.cache, user, asked));
     else if (mode === 'AlwaysAllow') decisions.push({ mode, isAllowed: true, reason: '' });

@@ -1,10 +1,11 @@
 import type { RoleBinding, Subject } from '../../../../kube/rbac';
+import type { PersistentVolume } from '../../../../kube/storage';
 import type { KubeObject, Pod } from '../../../../kube/types';
 import type { WatchCache } from '../../types';
 
 /**
- * Which bindings name somebody, and which pods are on a node. It is kept with each change, so that what a request
- * costs does not grow with the cluster.
+ * Which bindings name somebody, which pods are on a node, which volume a claim has. It is kept with each change, so
+ * that what a request costs does not grow with the cluster.
  */
 
 type Relations = WatchCache['relations'];
@@ -21,11 +22,20 @@ export function nodeTopic(node: string): string {
   return `Node ${node}`;
 }
 
+/** `claim` = `NAMESPACE/NAME`. */
+export function claimTopic(claim: string): string {
+  return `Claim ${claim}`;
+}
+
 function topicsOf(key: string, object: KubeObject | null): readonly string[] {
   if (object === null) return NONE;
   if (key.startsWith('/registry/pods/')) {
     const node = (object as Partial<Pod>).spec?.nodeName;
     return node ? [nodeTopic(node)] : NONE;
+  }
+  if (key.startsWith('/registry/persistentvolumes/')) {
+    const claim = (object as Partial<PersistentVolume>).spec?.claimRef;
+    return claim ? [claimTopic(`${claim.namespace}/${claim.name}`)] : NONE;
   }
   if (!/^\/registry\/(cluster)?rolebindings\//.test(key)) return NONE;
   const { subjects = [], metadata } = object as RoleBinding;
