@@ -17,18 +17,35 @@ for (const { kind, metadata, rules, aggregationRule, roleRef, subjects = [] } of
   if (mark === undefined) continue;
   const key = [metadata.name, metadata.namespace].join(' ').trim();
   if (kind.endsWith('Binding'))
-    bindings[key] = [roleRef.name, ...subjects.map((one) => [one.kind, one.name, one.namespace].join(' ').trim())];
+    bindings[key] = [
+      roleRef.name,
+      ...subjects.map((one) => [one.kind, one.name, one.namespace].join(' ').trim()),
+    ];
   else
-    roles[key] = { rules: rules?.map(lineOf), aggregationRule, ...(Object.keys(labels).length > 0 && { labels }) };
+    roles[key] = {
+      rules: rules?.map(lineOf),
+      aggregationRule,
+      ...(Object.keys(labels).length > 0 && { labels }),
+    };
 }
 
 /** `VERBS GROUPS RESOURCES [NAMES]` or `VERBS PATHS`; the core group is the empty word. */
-function lineOf({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string {
-  return [verbs, apiGroups, resources, resourceNames, nonResourceURLs].flatMap((list) => list?.join() ?? []).join(' ');
+function lineOf({
+  verbs,
+  apiGroups,
+  resources,
+  resourceNames,
+  nonResourceURLs,
+}: PolicyRule): string {
+  return [verbs, apiGroups, resources, resourceNames, nonResourceURLs]
+    .flatMap((list) => list?.join() ?? [])
+    .join(' ');
 }
 
 const lines = (table: object) =>
-  Object.entries(table).map(([key, value]) => `"${key}":${JSON.stringify(value)}`).join(',\n');
+  Object.entries(table)
+    .map(([key, value]) => `"${key}":${JSON.stringify(value)}`)
+    .join(',\n');
 writeFileSync(
   new URL('../src/components/apiserver/bootstrapPolicy.json', import.meta.url),
   `{"roles":{\n${lines(roles)}\n},"bindings":{\n${lines(bindings)}\n}}\n`,

@@ -1,9 +1,9 @@
 import type { InferOutput } from 'valibot';
-import type { speaker } from './schema';
 import type { Micros } from '../../kernel/types';
 import type { Ask, Connection } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
 import type { Status } from '../../kube/types';
+import type { speaker } from './schema';
 
 /** kubectl in the hand of whoever runs the cluster: each command is a process of its own and a few requests. */
 

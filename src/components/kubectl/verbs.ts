@@ -37,7 +37,9 @@ export function spoken(ask: Ask, by: Speaker): Ask {
     ...ask,
     ...(anonymous && { credentials: null }),
     ...(token !== undefined && { credentials: { token } }),
-    ...(user !== undefined && { credentials: { certificate: { commonName: user, organizations: groups } } }),
+    ...(user !== undefined && {
+      credentials: { certificate: { commonName: user, organizations: groups } },
+    }),
     headers: {
       ...ask.headers,
       ...lowered(by.headers),
@@ -48,7 +50,9 @@ export function spoken(ask: Ask, by: Speaker): Ask {
 }
 
 function lowered(headers: Ask['headers'] = {}): Record<string, string> {
-  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
+  return Object.fromEntries(
+    Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]),
+  );
 }
 
 /** What errors call what is typed in and no file. */
@@ -57,7 +61,10 @@ const STDIN = 'STDIN';
 /** A command as one would type it. */
 export function lineOf(order: Order): string {
   const { token, anonymous, user = anonymous && 'nobody', as, asGroups = [] } = order.by ?? {};
-  const flags = [...Object.entries({ token, user, as }), ...asGroups.map((one) => ['as-group', one])];
+  const flags = [
+    ...Object.entries({ token, user, as }),
+    ...asGroups.map((one) => ['as-group', one]),
+  ];
   const given = flags.flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`));
   return [taskOf(order), ...given].join(' ');
 }
@@ -139,7 +146,10 @@ const apply = verb('apply', {
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'mode' }, data: { a: 'b' } },
     ],
   },
-  fields: { objects: v.pipe(manifests, v.minLength(1, 'write at least one manifest')), by: speaker },
+  fields: {
+    objects: v.pipe(manifests, v.minLength(1, 'write at least one manifest')),
+    by: speaker,
+  },
   direct: ({ objects, by }) => run({ verb: 'apply', objects, file: STDIN }, by),
   label: ({ objects }) => `kubectl apply ${namesOf(objects)}`,
   words: {
@@ -204,7 +214,8 @@ const scale = verb('scale', {
   example: { object: 'deployment/web', replicas: 5 },
   fields: { ...named, replicas: integer(0, 10_000), by: speaker },
   refuses: refusesBoth,
-  direct: ({ replicas, ...fields }) => run({ verb: 'scale', object: namedBy(fields), replicas }, fields.by),
+  direct: ({ replicas, ...fields }) =>
+    run({ verb: 'scale', object: namedBy(fields), replicas }, fields.by),
   label: ({ replicas, ...fields }) => lineOf({ verb: 'scale', object: namedBy(fields), replicas }),
   words: {
     en: (action) => `scale ${told(action)} to ${action.replicas}`,
@@ -312,7 +323,11 @@ function marking<const N extends 'label' | 'taint'>(
     on: 'kubernetes',
     about: `kubectl ${name} node: puts ${name}s on a node; \`${off}\` takes one off.`,
     example: { node: 'node-a', changes: [on] },
-    fields: { node, changes: v.pipe(v.array(change, help), v.minLength(1, help), v.maxLength(20)), by: speaker },
+    fields: {
+      node,
+      changes: v.pipe(v.array(change, help), v.minLength(1, help), v.maxLength(20)),
+      by: speaker,
+    },
     direct: (action) => run({ verb: name, node: action.node, changes: action.changes }, action.by),
     label: (action) => lineOf({ ...action, verb: name }),
     words: {
@@ -457,7 +472,8 @@ function offer(
 
 const request = verb('request', {
   on: 'kubernetes',
-  about: 'Sends one HTTP request to the API server, as any client could. `by` says who speaks, here as with the verbs of kubectl: `{ token }`, `{ user, groups }` (a certificate) or `{ anonymous: true }`, and beside them `as`, `asGroups`, `headers`.',
+  about:
+    'Sends one HTTP request to the API server, as any client could. `by` says who speaks, here as with the verbs of kubectl: `{ token }`, `{ user, groups }` (a certificate) or `{ anonymous: true }`, and beside them `as`, `asGroups`, `headers`.',
   example: { method: 'GET', path: '/api/v1/nodes' },
   fields: {
     method: v.optional(v.picklist(METHODS, `write one of ${METHODS.join(', ')}`), 'GET'),
@@ -471,7 +487,13 @@ const request = verb('request', {
     by: speaker,
   },
   direct: ({ method, path, body, headers, by }) =>
-    tell({ type: 'ASK', ask: spoken({ method, path, headers: lowered(headers), ...(body !== undefined && { body }) }, by) }),
+    tell({
+      type: 'ASK',
+      ask: spoken(
+        { method, path, headers: lowered(headers), ...(body !== undefined && { body }) },
+        by,
+      ),
+    }),
   label: ({ method, path }) => `${method} ${path}`,
   words: {
     en: ({ method, path }) => `send ${method} ${path}`,

@@ -1,11 +1,17 @@
 import { isSameJson } from '../../../kernel/json';
-import { type PolicyRule, RBAC, type Role, type RoleBinding, type Subject } from '../../../kube/rbac';
+import {
+  type PolicyRule,
+  RBAC,
+  type Role,
+  type RoleBinding,
+  type Subject,
+} from '../../../kube/rbac';
 import type { KubeObject } from '../../../kube/types';
 import { type Causes, FINE, invalidValue, oneOf, required } from './causes';
 import { AGE, CREATED_AT, column, NAME, wide } from './columns';
 import { type Kind, kind, withField } from './kind';
 import { judged, pathSegment, subdomain } from './metadataRules';
-import { selectorCauses } from './placementRules';
+import { labelSelectorCauses } from './placementRules';
 
 /** Roles and their bindings (pkg/apis/rbac). What they allow is decided in `sim/access`. */
 
@@ -27,7 +33,9 @@ const BINDINGS: Partial<Kind> = {
       wide<RoleBinding>(`${type}s`, ({ subjects = [] }) =>
         subjects
           .filter((one) => one.kind === type)
-          .map(({ name, namespace = '' }) => (type === 'ServiceAccount' ? `${namespace}/${name}` : name))
+          .map(({ name, namespace = '' }) =>
+            type === 'ServiceAccount' ? `${namespace}/${name}` : name,
+          )
           .join(', '),
       ),
     ),
@@ -53,22 +61,28 @@ function rbacKind(name: string, rules: Partial<Kind>): Kind {
 }
 
 function roleCauses({ kind: type, rules, aggregationRule }: Role): Causes {
-  const causes = (rules ?? []).flatMap((rule, i) => ruleCauses(`rules[${i}]`, rule, type === 'Role'));
+  const causes = (rules ?? []).flatMap((rule, i) =>
+    ruleCauses(`rules[${i}]`, rule, type === 'Role'),
+  );
   if (aggregationRule === undefined) return causes;
   const field = 'aggregationRule.clusterRoleSelectors';
   const { clusterRoleSelectors: selectors = [] } = aggregationRule;
   if (selectors.length === 0)
-    causes.push(required(field, 'at least one clusterRoleSelector required if aggregationRule is non-nil'));
+    causes.push(
+      required(field, 'at least one clusterRoleSelector required if aggregationRule is non-nil'),
+    );
   for (const [i, selector] of selectors.entries()) {
-    const wrong = selectorCauses(`${field}[${i}]`, selector);
-    if (wrong.length > 0) causes.push(...wrong, invalidValue(`${field}[${i}]`, null, 'invalid label selector.'));
+    const wrong = labelSelectorCauses(`${field}[${i}]`, selector);
+    if (wrong.length > 0)
+      causes.push(...wrong, invalidValue(`${field}[${i}]`, null, 'invalid label selector.'));
   }
   return causes;
 }
 
 function ruleCauses(at: string, rule: PolicyRule, isNamespaced: boolean): Causes {
   const { apiGroups, resources, resourceNames, nonResourceURLs: paths = [] } = rule;
-  const needs = (field: keyof PolicyRule, why: string) => (rule[field]?.length ? FINE : [required(`${at}.${field}`, why)]);
+  const needs = (field: keyof PolicyRule, why: string) =>
+    rule[field]?.length ? FINE : [required(`${at}.${field}`, why)];
   const verbs = needs('verbs', 'verbs must contain at least one value');
   if (paths.length === 0)
     return [
@@ -81,7 +95,9 @@ function ruleCauses(at: string, rule: PolicyRule, isNamespaced: boolean): Causes
   return [
     ...verbs,
     ...(isNamespaced ? wrong('namespaced rules cannot apply to non-resource URLs') : FINE),
-    ...(isBoth ? wrong('rules cannot apply to both regular resources and non-resource URLs') : FINE),
+    ...(isBoth
+      ? wrong('rules cannot apply to both regular resources and non-resource URLs')
+      : FINE),
   ];
 }
 
@@ -105,18 +121,28 @@ function bindingCauses(binding: RoleBinding, before: RoleBinding | null): Causes
   const shown = { APIGroup: roleRef.apiGroup, Kind: roleRef.kind, Name: roleRef.name };
   return [
     ...oneOf('roleRef.apiGroup', roleRef.apiGroup, [RBAC]),
-    ...oneOf('roleRef.kind', roleRef.kind, isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole']),
-    ...(roleRef.name === '' ? [required('roleRef.name')] : judged('roleRef.name', roleRef.name, pathSegment)),
+    ...oneOf(
+      'roleRef.kind',
+      roleRef.kind,
+      isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole'],
+    ),
+    ...(roleRef.name === ''
+      ? [required('roleRef.name')]
+      : judged('roleRef.name', roleRef.name, pathSegment)),
     ...subjects.flatMap((one, i) => subjectCauses(`subjects[${i}]`, one, isNamespaced)),
-    ...(before === null || isSameJson(roleRef, before.roleRef) ? FINE : [invalidValue('roleRef', shown, 'cannot change roleRef')]),
+    ...(before === null || isSameJson(roleRef, before.roleRef)
+      ? FINE
+      : [invalidValue('roleRef', shown, 'cannot change roleRef')]),
   ];
 }
 
 function subjectCauses(at: string, subject: Subject, isNamespaced: boolean): Causes {
   const { kind: type = '', name = '', apiGroup, namespace } = subject;
   const unnamed = name === '' ? [required(`${at}.name`)] : FINE;
-  if (type === 'User' || type === 'Group') return [...unnamed, ...oneOf(`${at}.apiGroup`, apiGroup, [RBAC])];
-  if (type !== 'ServiceAccount') return [...unnamed, ...oneOf(`${at}.kind`, type, ['ServiceAccount', 'User', 'Group'])];
+  if (type === 'User' || type === 'Group')
+    return [...unnamed, ...oneOf(`${at}.apiGroup`, apiGroup, [RBAC])];
+  if (type !== 'ServiceAccount')
+    return [...unnamed, ...oneOf(`${at}.kind`, type, ['ServiceAccount', 'User', 'Group'])];
   return [
     ...(name === '' ? unnamed : judged(`${at}.name`, name, subdomain)),
     ...oneOf(`${at}.apiGroup`, apiGroup, ['']),

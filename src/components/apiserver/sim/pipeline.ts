@@ -30,9 +30,9 @@ const PASSED: Verdict = { event: 'PASSED' };
 const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   cors: ({ state }, flight) => cors(state.options, flight),
   // A balancer sends nobody to a server that is not ready yet: here they wait.
-  authentication: ({ state, self }, flight) =>
-    state.isServing || flight.request.client === self
-      ? { event: 'PASSED', flight: { ...flight, user: userOf(flight.request) } }
+  authentication: (turn, flight) =>
+    turn.state.isServing || flight.request.client === turn.self
+      ? authenticate(turn, flight)
       : { event: 'WAITS' },
   audit: () => PASSED,
   impersonation: impersonate,

@@ -66,7 +66,12 @@ export const rootCaPublisher = controller<null>({
       const answer = yield* ask({
         method: 'POST',
         path: pathOf(RESOURCES.configmaps, { namespace }),
-        body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ROOT_CA, annotations }, data: BUNDLE },
+        body: {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name: ROOT_CA, annotations },
+          data: BUNDLE,
+        },
       });
       if (answer.code !== 404 && !isTerminating(answer.body)) yield* must(answer);
     } else if (!isSameJson(there.data, BUNDLE) || !there.metadata.annotations?.[DESCRIPTION]) {
@@ -88,7 +93,9 @@ export const roleAggregation = controller<readonly string[]>({
       const { name } = object.metadata;
       const gathers = type !== 'deleted' && 'aggregationRule' in object;
       if (gathers !== desk.memory.includes(name))
-        desk.remember((names) => (gathers ? [...names, name] : names.filter((one) => one !== name)));
+        desk.remember((names) =>
+          gathers ? [...names, name] : names.filter((one) => one !== name),
+        );
       for (const one of desk.memory) desk.queue(one);
     },
   },
@@ -99,8 +106,10 @@ export const roleAggregation = controller<readonly string[]>({
     for (const selector of role.aggregationRule.clusterRoleSelectors ?? [])
       for (const other of allKnown(caches, 'clusterroles')) {
         if (other === role || !selects(selector, other.metadata.labels)) continue;
-        for (const rule of other.rules ?? []) if (!rules.some((one) => isSameJson(one, rule))) rules.push(rule);
+        for (const rule of other.rules ?? [])
+          if (!rules.some((one) => isSameJson(one, rule))) rules.push(rule);
       }
-    if (!isSameJson(rules, role.rules ?? [])) yield* must(yield* ask(patching('clusterroles', role, { rules })));
+    if (!isSameJson(rules, role.rules ?? []))
+      yield* must(yield* ask(patching('clusterroles', role, { rules })));
   },
 });

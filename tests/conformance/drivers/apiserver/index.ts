@@ -14,6 +14,8 @@ interface Asked {
   readonly raw?: string;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
+  /** The Authorization header, in place of the case's user; null = none. */
+  readonly auth?: string | null;
   readonly watch?: boolean;
 }
 interface Step {
@@ -23,7 +25,7 @@ interface Step {
 }
 interface ApiCase extends Step {
   readonly server?: { readonly flags?: Readonly<Record<string, string>> };
-  readonly user?: object;
+  readonly user?: { readonly name: string; readonly groups: string[] };
   readonly objects?: readonly KubeObject[];
   readonly steps?: readonly Step[];
 }
@@ -53,7 +55,7 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
     const path = request.path.replace('$continue', encodeURIComponent(token));
-    const answer = ask(cluster, { ...request, path });
+    const answer = ask(cluster, { ...request, path }, only.user);
     const failure = unmet(newest(expect, later?.expect), answer);
     if (failure !== null)
       return { ...failure, message: `${request.verb} ${path}: ${failure.message}` };
@@ -62,16 +64,27 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   return null;
 }
 
-function ask(cluster: KubeCluster, { verb, path, body, raw, ...asked }: Asked): Heard {
+function ask(
+  cluster: KubeCluster,
+  { verb, path, body, raw, auth, ...asked }: Asked,
+  user: ApiCase['user'],
+): Heard {
   const headers = Object.entries(asked.headers ?? {}).map(([name, value]) => [
     name.toLowerCase(),
     value,
   ]);
   const type = asked.contentType ?? 'application/json';
-  const answer = cluster.ask(verb, path, raw ?? body, {
-    ...Object.fromEntries(headers),
-    'content-type': type,
-  });
+  const answer = cluster.ask(
+    verb,
+    path,
+    raw ?? body,
+    {
+      ...Object.fromEntries(headers),
+      ...(auth && { authorization: auth }),
+      'content-type': type,
+    },
+    auth === undefined ? user && { user: user.name, groups: user.groups } : { anonymous: true },
+  );
   if (asked.watch !== true) return { ...answer, events: [] };
   const heard = () =>
     cluster.events

@@ -28,7 +28,11 @@ const certified = new WeakMap<object, Identity>();
 function identify(turn: ServerTurn, { credentials, headers }: ApiRequest): Identity {
   if (credentials !== null && 'account' in credentials)
     return found('service account', accountUser('kube-system', credentials.account));
-  if (credentials !== null && 'certificate' in credentials && credentials.certificate.commonName !== '') {
+  if (
+    credentials !== null &&
+    'certificate' in credentials &&
+    credentials.certificate.commonName !== ''
+  ) {
     const { commonName: name, organizations: groups } = credentials.certificate;
     const identity = certified.get(credentials) ?? found('certificate', { name, groups });
     certified.set(credentials, identity);
@@ -40,7 +44,11 @@ function identify(turn: ServerTurn, { credentials, headers }: ApiRequest): Ident
       ? credentials.token
       : (/^\s*bearer (\S+)/i.exec(headers?.authorization ?? '')?.[1] ?? '');
   if (token !== '') return bearerOf(turn, token, [ISSUER]);
-  return { by: 'nothing', user: turn.state.options['anonymous-auth'] ? ANONYMOUS : null, error: '' };
+  return {
+    by: 'nothing',
+    user: turn.state.options['anonymous-auth'] ? ANONYMOUS : null,
+    error: '',
+  };
 }
 
 function found(by: Identity['by'], user: User): Identity {
@@ -50,7 +58,9 @@ function found(by: Identity['by'], user: User): Identity {
 /** authentication/group/authenticated_group_adder.go. */
 export function withCommonGroup(user: User): User {
   const { name, groups } = user;
-  return name === ANONYMOUS.name || groups.includes(AUTHENTICATED) || groups.includes(UNAUTHENTICATED)
+  return name === ANONYMOUS.name ||
+    groups.includes(AUTHENTICATED) ||
+    groups.includes(UNAUTHENTICATED)
     ? user
     : { ...user, groups: [...groups, AUTHENTICATED] };
 }
@@ -84,7 +94,9 @@ export function bearerOf(turn: ServerTurn, token: string, wanted: readonly strin
   const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as Claims;
   const audiences = claims.aud.filter((one) => wanted.includes(one));
   if (audiences.length === 0)
-    return refused(`token audiences ${goList(claims.aud)} is invalid for the target audiences ${goList(wanted)}`);
+    return refused(
+      `token audiences ${goList(claims.aud)} is invalid for the target audiences ${goList(wanted)}`,
+    );
   const lapsed = lapseOf(turn, claims);
   return lapsed === '' ? { ...found(by, userOf(claims)), audiences } : refused(lapsed);
 }
@@ -125,7 +137,10 @@ export function tokenOf(turn: ServerTurn, claims: Claims): string {
 }
 
 function base64(value: object): string {
-  const ascii = canonicalJson(value).replace(/[^ -~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  const ascii = canonicalJson(value).replace(
+    /[^ -~]/g,
+    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
   return btoa(ascii).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
@@ -174,5 +189,9 @@ function userOf(claims: Claims): User {
     'pod-name': pod?.name,
     'pod-uid': pod?.uid,
   }).flatMap(([key, value]) => (value ? [[`authentication.kubernetes.io/${key}`, [value]]] : []));
-  return { ...accountUser(namespace, serviceaccount.name), uid: serviceaccount.uid ?? '', extra: Object.fromEntries(extra) };
+  return {
+    ...accountUser(namespace, serviceaccount.name),
+    uid: serviceaccount.uid ?? '',
+    extra: Object.fromEntries(extra),
+  };
 }

@@ -1,5 +1,5 @@
-import { RBAC, type Role, type RoleBinding } from '../../../../kube/rbac';
 import { isSameJson } from '../../../../kernel/json';
+import { RBAC, type Role, type RoleBinding } from '../../../../kube/rbac';
 import type { KubeObject, Status } from '../../../../kube/types';
 import { dnsLabel, pathSegment, subdomain } from '../../kinds/metadataRules';
 import type { Attributes, Decision, InFlight, User, Verdict } from '../../types';
@@ -54,9 +54,11 @@ function attributesOf({ info, request }: InFlight): Attributes {
   if (!isResource) return { ...BLANK, isResource, path, verb: request.method.toLowerCase() };
   if (request.method === 'OPTIONS') return { ...info, verb: '' };
   // What follows a subresource is its own affair: `proxy/healthz`.
-  if (info.subresource.includes('/')) return { ...info, subresource: info.subresource.split('/')[0] ?? '' };
+  if (info.subresource.includes('/'))
+    return { ...info, subresource: info.subresource.split('/')[0] ?? '' };
   const { fieldSelector } = query;
-  if (fieldSelector === undefined || info.name !== '' || (verb !== 'list' && verb !== 'watch')) return info;
+  if (fieldSelector === undefined || info.name !== '' || (verb !== 'list' && verb !== 'watch'))
+    return info;
   const [name = ''] = pinned(fieldSelector, 'metadata.name');
   return { ...info, fieldSelector, name: pathSegment(name).length === 0 ? name : '' };
 }
@@ -71,7 +73,11 @@ function denied(flight: InFlight, user: User, asked: Attributes): Verdict {
   const reason = reasonOf(flight.decisions ?? []);
   const subject = resource && `${resource}${group && `.${group}`}${name && ` ${quoted(name)}`} is `;
   const message = `${subject}forbidden: ${harmless(`User ${quoted(user.name)} cannot ${verb} ${what}`)}${reason && `: ${reason}`}`;
-  const details = { ...(name && { name }), ...(group && { group }), ...(resource && { kind: resource }) };
+  const details = {
+    ...(name && { name }),
+    ...(group && { group }),
+    ...(resource && { kind: resource }),
+  };
   return { event: 'ANSWERED', flight, reply: refusal(failure(403, 'Forbidden', message, details)) };
 }
 
@@ -100,18 +106,38 @@ export function impersonate(turn: ServerTurn, flight: InFlight): Verdict {
   const parts = [
     ...groups.map((one) => ({ resource: 'groups', name: one, shown: `{Group  ${one}    }` })),
     ...extra.flatMap(([subresource, values]) =>
-      values.map((one) => ({ group: AUTHENTICATION, resource: 'userextras', subresource, name: one, shown: `{UserExtra  ${one}  ${AUTHENTICATION}/v1  ${subresource}}` })),
+      values.map((one) => ({
+        group: AUTHENTICATION,
+        resource: 'userextras',
+        subresource,
+        name: one,
+        shown: `{UserExtra  ${one}  ${AUTHENTICATION}/v1  ${subresource}}`,
+      })),
     ),
-    ...(uid === '' ? [] : [{ group: AUTHENTICATION, resource: 'uids', name: uid, shown: `{UID  ${uid}  ${AUTHENTICATION}/v1  }` }]),
+    ...(uid === ''
+      ? []
+      : [
+          {
+            group: AUTHENTICATION,
+            resource: 'uids',
+            name: uid,
+            shown: `{UID  ${uid}  ${AUTHENTICATION}/v1  }`,
+          },
+        ]),
   ];
   if (name === '') {
     if (parts.length === 0) return { event: 'PASSED' };
     const why = `requested [${parts.map(({ shown }) => shown).join(' ')}] without impersonating a user`;
-    return { event: 'ANSWERED', reply: { code: 500, body: harmless(`Internal Server Error: ${quoted(path)}: ${why}\n`) } };
+    return {
+      event: 'ANSWERED',
+      reply: { code: 500, body: harmless(`Internal Server Error: ${quoted(path)}: ${why}\n`) },
+    };
   }
   const [, namespace = '', account = ''] = /^system:serviceaccount:([^:]*):(.*)$/.exec(name) ?? [];
   const isAccount = dnsLabel(namespace).length + subdomain(account).length === 0;
-  const whom = isAccount ? { resource: 'serviceaccounts', namespace, name: account } : { resource: 'users', name };
+  const whom = isAccount
+    ? { resource: 'serviceaccounts', namespace, name: account }
+    : { resource: 'users', name };
   const real = flight.user as User; // authenticated before
   for (const part of [whom, ...parts]) {
     const asked = { ...BLANK, verb: 'impersonate', ...part };
@@ -120,7 +146,12 @@ export function impersonate(turn: ServerTurn, flight: InFlight): Verdict {
   }
   if (isAccount && groups.length === 0) groups.push(...accountUser(namespace, account).groups);
   if (name === ANONYMOUS.name && !groups.includes(UNAUTHENTICATED)) groups.push(UNAUTHENTICATED);
-  const user = withCommonGroup({ name, groups, ...(uid && { uid }), ...(extra.length > 0 && { extra: Object.fromEntries(extra) }) });
+  const user = withCommonGroup({
+    name,
+    groups,
+    ...(uid && { uid }),
+    ...(extra.length > 0 && { extra: Object.fromEntries(extra) }),
+  });
   return { event: 'PASSED', flight: { ...flight, user } };
 }
 
@@ -150,7 +181,9 @@ export function overreach(turn: ServerTurn, flight: InFlight): Status | null {
   const lacking = escalationBy(cache, user, namespace, role.rules ?? []);
   if (lacking !== '') return forbidden(kind, name, lacking);
   // It could gather any rule that there is.
-  const gathers = [object, existing].some((one: Role | null) => one?.aggregationRule?.clusterRoleSelectors?.length);
+  const gathers = [object, existing].some(
+    (one: Role | null) => one?.aggregationRule?.clusterRoleSelectors?.length,
+  );
   return gathers && escalationBy(cache, user, '', EVERYTHING) !== ''
     ? forbidden(kind, name, 'must have cluster-admin privileges to use the aggregationRule')
     : null;
@@ -160,5 +193,8 @@ const EVERYTHING = [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'], nonResou
 
 /** The garbage collector changes these without holding what a role grants. */
 function withoutOwners(object: KubeObject): object {
-  return { ...object, metadata: { ...object.metadata, ownerReferences: null, finalizers: null, managedFields: null } };
+  return {
+    ...object,
+    metadata: { ...object.metadata, ownerReferences: null, finalizers: null, managedFields: null },
+  };
 }

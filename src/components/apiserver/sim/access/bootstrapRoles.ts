@@ -17,17 +17,26 @@ function headOf(kind: string, key: string, labels: Labels = {}): KubeObject {
     annotations: { [AUTOUPDATE]: 'true' },
   };
   // The rest of the metadata comes when it is stored.
-  return { apiVersion: `${RBAC}/v1`, kind: namespace === undefined ? `Cluster${kind}` : kind, metadata: metadata as ObjectMeta };
+  return {
+    apiVersion: `${RBAC}/v1`,
+    kind: namespace === undefined ? `Cluster${kind}` : kind,
+    metadata: metadata as ObjectMeta,
+  };
 }
 
 function ruleOf(line: string): PolicyRule {
-  const [verbs = [], second = [], resources, resourceNames] = line.split(' ').map((list) => list.split(','));
+  const [verbs = [], second = [], resources, resourceNames] = line
+    .split(' ')
+    .map((list) => list.split(','));
   return resources === undefined
     ? { verbs, nonResourceURLs: second }
     : { verbs, apiGroups: second, resources, ...(resourceNames && { resourceNames }) };
 }
 
-type Written = Pick<Role, 'aggregationRule'> & { readonly rules?: readonly string[]; readonly labels?: Labels };
+type Written = Pick<Role, 'aggregationRule'> & {
+  readonly rules?: readonly string[];
+  readonly labels?: Labels;
+};
 
 export const BOOTSTRAP_POLICY: readonly (Role | RoleBinding)[] = [
   ...Object.entries<Written>(policy.roles).map(([key, { rules, labels, ...rest }]) => ({
@@ -53,7 +62,10 @@ export const NODE_RULES = policy.roles['system:node'].rules.map(ruleOf);
  * A server that starts gives back what was taken from them, and leaves what was added (component-helpers
  * auth/rbac/reconciliation); null = it stays as it is.
  */
-export function reconciled(wanted: Role & Partial<RoleBinding>, there: Role & Partial<RoleBinding>): KubeObject | null {
+export function reconciled(
+  wanted: Role & Partial<RoleBinding>,
+  there: Role & Partial<RoleBinding>,
+): KubeObject | null {
   const { labels, annotations } = there.metadata;
   if (annotations?.[AUTOUPDATE] === 'false') return null;
   const metadata = {
@@ -62,7 +74,9 @@ export function reconciled(wanted: Role & Partial<RoleBinding>, there: Role & Pa
     annotations: { ...wanted.metadata.annotations, ...annotations },
   };
   if (!isSameJson(wanted.roleRef, there.roleRef)) return { ...wanted, metadata };
-  const lost = isSameJson(there.rules, wanted.rules) ? [] : uncovered(there.rules ?? [], wanted.rules ?? []);
+  const lost = isSameJson(there.rules, wanted.rules)
+    ? []
+    : uncovered(there.rules ?? [], wanted.rules ?? []);
   const mended = {
     ...there,
     metadata,
@@ -70,7 +84,10 @@ export function reconciled(wanted: Role & Partial<RoleBinding>, there: Role & Pa
     ...(wanted.subjects && { subjects: united(there.subjects, wanted.subjects) }),
     ...(wanted.aggregationRule && {
       aggregationRule: {
-        clusterRoleSelectors: united(there.aggregationRule?.clusterRoleSelectors, wanted.aggregationRule.clusterRoleSelectors),
+        clusterRoleSelectors: united(
+          there.aggregationRule?.clusterRoleSelectors,
+          wanted.aggregationRule.clusterRoleSelectors,
+        ),
       },
     }),
   };

@@ -14,7 +14,9 @@ const PREFIX = 'system:node:';
 
 /** It takes both the name and the group; null = no node. */
 export function nodeNameOf({ name, groups }: User): string | null {
-  return name.startsWith(PREFIX) && groups.includes('system:nodes') ? name.slice(PREFIX.length) : null;
+  return name.startsWith(PREFIX) && groups.includes('system:nodes')
+    ? name.slice(PREFIX.length)
+    : null;
 }
 
 const ALLOWED: Decision = { mode: 'Node', isAllowed: true, reason: '' };
@@ -23,7 +25,8 @@ const SILENT: Decision = { ...ALLOWED, isAllowed: false };
 export function askNode(cache: WatchCache, user: User, asked: Attributes): Decision {
   const node = nodeNameOf(user);
   if (node === null) return SILENT;
-  const reason = node === '' ? `unknown node for user "${user.name}"` : objection(cache, node, asked);
+  const reason =
+    node === '' ? `unknown node for user "${user.name}"` : objection(cache, node, asked);
   if (reason !== '') return { ...SILENT, reason };
   return NODE_RULES.some((rule) => allows(rule, asked)) ? ALLOWED : SILENT;
 }
@@ -41,22 +44,31 @@ function objection(cache: WatchCache, node: string, asked: Attributes): string {
     case 'configmaps':
       if (!READS.includes(verb)) return 'can only read resources of this type';
       if (subresource !== '') return 'cannot read subresource';
-      return namespace === '' ? 'can only read namespaced object of this type' : unrelated(cache, node, asked);
+      return namespace === ''
+        ? 'can only read namespaced object of this type'
+        : unrelated(cache, node, asked);
     case 'persistentvolumeclaims':
     case 'persistentvolumes':
     case 'resourceclaims.resource.k8s.io':
     case 'volumeattachments.storage.k8s.io':
       if (resource === 'persistentvolumeclaims' && subresource === 'status')
-        return verb === 'update' || verb === 'patch' ? unrelated(cache, node, asked) : 'can only get/update/patch this type';
+        return verb === 'update' || verb === 'patch'
+          ? unrelated(cache, node, asked)
+          : 'can only get/update/patch this type';
       if (verb !== 'get') return 'can only get individual resources of this type';
       return subresource === '' ? unrelated(cache, node, asked) : 'cannot get subresource';
     case 'serviceaccounts':
       if (verb === 'get' && reads) return unrelated(cache, node, asked);
-      if (verb !== 'create' || name === '') return 'can only create tokens for individual service accounts';
-      return subresource === 'token' ? unrelated(cache, node, asked) : 'can only create token subresource of serviceaccount';
+      if (verb !== 'create' || name === '')
+        return 'can only create tokens for individual service accounts';
+      return subresource === 'token'
+        ? unrelated(cache, node, asked)
+        : 'can only create token subresource of serviceaccount';
     case 'leases.coordination.k8s.io':
-      if (!OF_ONE.includes(verb)) return 'can only get, create, update, patch, or delete a node lease';
-      if (namespace !== 'kube-node-lease') return 'can only access leases in the "kube-node-lease" system namespace';
+      if (!OF_ONE.includes(verb))
+        return 'can only get, create, update, patch, or delete a node lease';
+      if (namespace !== 'kube-node-lease')
+        return 'can only access leases in the "kube-node-lease" system namespace';
       return isOthers ? 'can only access node lease with the same name as the requesting node' : '';
     case 'csinodes.storage.k8s.io':
       if (!OF_ONE.includes(verb)) return 'can only get, create, update, patch, or delete a CSINode';
@@ -66,8 +78,11 @@ function objection(cache: WatchCache, node: string, asked: Attributes): string {
       if (!reads || name === node) return '';
       return `node '${node}' cannot read ${name === '' ? 'all nodes' : `'${name}'`}, only its own Node object`;
     case 'pods':
-      if (!reads || (verb !== 'get' && pinned(asked.fieldSelector, 'spec.nodeName').includes(node))) return '';
-      return verb === 'get' || name !== '' ? unrelated(cache, node, asked) : 'can only list/watch pods with spec.nodeName field selector';
+      if (!reads || (verb !== 'get' && pinned(asked.fieldSelector, 'spec.nodeName').includes(node)))
+        return '';
+      return verb === 'get' || name !== ''
+        ? unrelated(cache, node, asked)
+        : 'can only list/watch pods with spec.nodeName field selector';
     default:
       return '';
   }
@@ -80,7 +95,11 @@ export function pinned(selector: string | undefined, field: string): string[] {
     .map((term) => term.slice(field.length).replace(/^==?/, ''));
 }
 
-function unrelated(cache: WatchCache, node: string, { resource, namespace, name }: Attributes): string {
+function unrelated(
+  cache: WatchCache,
+  node: string,
+  { resource, namespace, name }: Attributes,
+): string {
   if (name === '') return 'No Object name found';
   const wanted = `${resource}/${namespace}/${name}`;
   const isRelated =

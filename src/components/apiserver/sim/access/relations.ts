@@ -46,13 +46,23 @@ export function relationsOf(key: string, object: KubeObject | null): [string, st
   return topicsOf(key, object).map((topic) => [`${topic}\0${key}`, key]);
 }
 
-export function withRelations(relations: Relations, key: string, object: KubeObject | null, before: KubeObject | null): Relations {
+export function withRelations(
+  relations: Relations,
+  key: string,
+  object: KubeObject | null,
+  before: KubeObject | null,
+): Relations {
   if (topicsOf(key, object).join('\0') === topicsOf(key, before).join('\0')) return relations;
-  return relations.withAll(relationsOf(key, before).map(([at]) => [at, null])).withAll(relationsOf(key, object));
+  return relations
+    .withAll(relationsOf(key, before).map(([at]) => [at, null]))
+    .withAll(relationsOf(key, object));
 }
 
 /** In the order of their keys. */
-export function relatedTo<O extends KubeObject>({ relations, objects }: WatchCache, topic: string): O[] {
+export function relatedTo<O extends KubeObject>(
+  { relations, objects }: WatchCache,
+  topic: string,
+): O[] {
   // Both are changed together.
   return relations.range(`${topic}\0`, `${topic}\x01`).map(([, key]) => objects.get(key) as O);
 }

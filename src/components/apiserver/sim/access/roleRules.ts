@@ -1,4 +1,10 @@
-import { type PolicyRule, RBAC, type Role, type RoleBinding, type Subject } from '../../../../kube/rbac';
+import {
+  type PolicyRule,
+  RBAC,
+  type Role,
+  type RoleBinding,
+  type Subject,
+} from '../../../../kube/rbac';
 import type { Attributes, Decision, User, WatchCache } from '../../types';
 import { goList } from './authentication';
 import { relatedTo, subjectTopic } from './relations';
@@ -13,7 +19,11 @@ export function askRbac(cache: WatchCache, user: User, asked: Attributes): Decis
     else if (role.rules?.some((rule) => allows(rule, asked)))
       return { mode: 'RBAC', isAllowed: true, reason: allowedBy(binding, topic) };
   }
-  return { mode: 'RBAC', isAllowed: false, reason: missing.length > 0 ? `RBAC: ${together(missing)}` : '' };
+  return {
+    mode: 'RBAC',
+    isAllowed: false,
+    reason: missing.length > 0 ? `RBAC: ${together(missing)}` : '',
+  };
 }
 
 /** Those of the cluster first, each once, with the topic under which it was found. */
@@ -60,7 +70,9 @@ export function allows(rule: PolicyRule, asked: Attributes): boolean {
   const { verb, group, resource, subresource, name, path } = asked;
   if (!covers(rule.verbs, verb)) return false;
   if (!asked.isResource)
-    return nonResourceURLs.some((one) => one === path || (one.endsWith('*') && path.startsWith(one.replace(/\*+$/, ''))));
+    return nonResourceURLs.some(
+      (one) => one === path || (one.endsWith('*') && path.startsWith(one.replace(/\*+$/, ''))),
+    );
   return (
     covers(rule.apiGroups, group) &&
     (subresource === ''
@@ -80,23 +92,48 @@ export function rulesOf(cache: WatchCache, user: User, namespace: string) {
 }
 
 /** A question about a resource, of which nothing is said yet. */
-export const BLANK: Attributes = { verb: '', isResource: true, path: '', group: '', resource: '', subresource: '', namespace: '', name: '' };
+export const BLANK: Attributes = {
+  verb: '',
+  isResource: true,
+  path: '',
+  group: '',
+  resource: '',
+  subresource: '',
+  namespace: '',
+  name: '',
+};
 
 /** What `wanted` grants beyond `held`, as rules of one verb on one thing (component-helpers auth/rbac/validation, Covers). */
-export function uncovered(held: readonly PolicyRule[], wanted: readonly PolicyRule[]): PolicyRule[] {
-  const lacks = (asked: Partial<Attributes>) => !held.some((rule) => allows(rule, { ...BLANK, ...asked }));
+export function uncovered(
+  held: readonly PolicyRule[],
+  wanted: readonly PolicyRule[],
+): PolicyRule[] {
+  const lacks = (asked: Partial<Attributes>) =>
+    !held.some((rule) => allows(rule, { ...BLANK, ...asked }));
   const found: PolicyRule[] = [];
-  for (const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } of wanted)
+  for (const {
+    verbs,
+    apiGroups = [],
+    resources = [],
+    resourceNames = [],
+    nonResourceURLs = [],
+  } of wanted)
     for (const verb of verbs ?? []) {
       for (const group of apiGroups)
         for (const whole of resources) {
           const [resource = '', ...sub] = whole.split('/');
           for (const name of resourceNames.length > 0 ? resourceNames : [EVERY_NAME])
             if (lacks({ verb, group, resource, subresource: sub.join('/'), name }))
-              found.push({ verbs: [verb], apiGroups: [group], resources: [whole], ...(name !== EVERY_NAME && { resourceNames: [name] }) });
+              found.push({
+                verbs: [verb],
+                apiGroups: [group],
+                resources: [whole],
+                ...(name !== EVERY_NAME && { resourceNames: [name] }),
+              });
         }
       for (const path of nonResourceURLs)
-        if (lacks({ verb, path, isResource: false })) found.push({ verbs: [verb], nonResourceURLs: [path] });
+        if (lacks({ verb, path, isResource: false }))
+          found.push({ verbs: [verb], nonResourceURLs: [path] });
     }
   return found;
 }
@@ -105,14 +142,26 @@ export function uncovered(held: readonly PolicyRule[], wanted: readonly PolicyRu
 const EVERY_NAME = '/';
 
 /** Nobody grants what he does not hold (ConfirmNoEscalation); '' = he holds it all. */
-export function escalationBy(cache: WatchCache, user: User, namespace: string, wanted: readonly PolicyRule[]): string {
+export function escalationBy(
+  cache: WatchCache,
+  user: User,
+  namespace: string,
+  wanted: readonly PolicyRule[],
+): string {
   const { rules, errors } = rulesOf(cache, user, namespace);
   const lines = new Set<string>();
   const verbsOn = new Map<string, string[]>();
-  for (const { verbs = [], apiGroups = [], resources = [], resourceNames, nonResourceURLs } of uncovered(rules, wanted)) {
+  for (const {
+    verbs = [],
+    apiGroups = [],
+    resources = [],
+    resourceNames,
+    nonResourceURLs,
+  } of uncovered(rules, wanted)) {
     const names = resourceNames === undefined ? '' : `, ResourceNames:${goList(resourceNames)}`;
     const thing = `APIGroups:${goList(apiGroups)}, Resources:${goList(resources)}${names}`;
-    if (nonResourceURLs === undefined) verbsOn.set(thing, [...(verbsOn.get(thing) ?? []), ...verbs]);
+    if (nonResourceURLs === undefined)
+      verbsOn.set(thing, [...(verbsOn.get(thing) ?? []), ...verbs]);
     else lines.add(`{NonResourceURLs:${goList(nonResourceURLs)}, Verbs:${goList(verbs)}}`);
   }
   for (const [thing, verbs] of verbsOn) lines.add(`{${thing}, Verbs:${goList(verbs)}}`);
