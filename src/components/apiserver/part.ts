@@ -68,6 +68,7 @@ function stateOf(
     eventLease: null,
     compactor: { time: 0, revision: 0 },
     founded: 0,
+    stocking: 0,
     isServing: false,
   };
 }

@@ -59,6 +59,8 @@ export interface ApiServerState extends ProcessState {
   readonly compactor: Compactor;
   /** How many of the objects that it looks after itself it has seen to. */
   readonly founded: number;
+  /** It looks over the objects of `stock.ts` as soon as its cache has this revision. */
+  readonly stocking: number | 'paused' | 'done';
   /** It has seen to all of them once: clients are let in. */
   readonly isServing: boolean;
 }
@@ -114,6 +116,7 @@ export type EtcdPurpose =
   | 'write'
   | 'lease'
   | 'fill'
+  | 'stock'
   | 'compactor'
   | 'compaction';
 

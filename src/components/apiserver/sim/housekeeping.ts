@@ -115,7 +115,7 @@ const FOUNDED = [
 /** Whether everything that every cluster has is there, or was tried for. */
 export function isFounded({ state, self }: ServerTurn): boolean {
   const { cache, founded, inFlight } = state;
-  if (!cache.isReady || founded < FOUNDED.length) return false;
+  if (!cache.isReady || founded < FOUNDED.length || state.stocking !== 'done') return false;
   return !inFlight.some(({ request }) => request.client === self);
 }
 

@@ -3,7 +3,7 @@ import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
 import { note, processOf, wake } from '../../../kube/daemon';
 import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
-import type { RangeResponse } from '../../etcd/mvcc/types';
+import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
 import { kindOfKey } from '../kinds';
@@ -33,6 +33,7 @@ import { optionsOf } from './options';
 import { advance, expire, receive, reply, resume, resumeReaders, resumeWaiting } from './pipeline';
 import { checkProgress, type LateBody, tooLate } from './reading';
 import { refusal, unknownError } from './status';
+import { stocked, stockUp } from './stock';
 
 /** Bookmarks are sent about once a minute (cacher.go, defaultBookmarkFrequency). */
 const TENDING = 60_000_000;
@@ -75,6 +76,7 @@ const living = processOf<ApiServerState>({
     eventLease: null,
     compactor: { time: 0, revision: 0 },
     founded: 0,
+    stocking: 0,
     isServing: false,
   }),
   start: (turn) => {
@@ -90,6 +92,7 @@ const living = processOf<ApiServerState>({
   },
   hear: (turn) => {
     hear(turn);
+    stockUp(turn);
     const own = founding(turn);
     if (own !== null) receive(turn, own);
     else if (!turn.state.isServing && isFounded(turn)) letIn(turn);
@@ -141,8 +144,11 @@ function hear(turn: ServerTurn): void {
       return;
     case 'TEND':
       sendBookmarks(turn);
-      turn.state = { ...turn.state, founded: 0 };
+      turn.state = { ...turn.state, founded: 0, stocking: 0 };
       wake(turn, 'tend', TENDING, { type: 'TEND' });
+      return;
+    case 'STOCK':
+      turn.state = { ...turn.state, stocking: 0 };
       return;
     case 'COMPACT':
       claimCompaction(turn);
@@ -175,6 +181,7 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
     return;
   }
   const { response } = answer;
+  if (call.what === 'stock') stocked(turn, response as TxnResponse | undefined);
   // What the server does by itself it tries again at its own time, but for a lease and for the cache: others wait for them.
   if (response === undefined) {
     if (call.what === 'fill') fillCache(turn);

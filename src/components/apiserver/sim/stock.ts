@@ -1,0 +1,79 @@
+import { wake } from '../../../kube/daemon';
+import { timestamp } from '../../../kube/time';
+import type { KubeObject } from '../../../kube/types';
+import type { TxnResponse } from '../../etcd/mvcc/types';
+import { KINDS } from '../kinds';
+import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
+import type { Kind } from '../kinds/kind';
+import type { ApiServerState } from '../types';
+import { drawUid } from './draws';
+import { askEtcd, type ServerTurn, writing } from './etcd';
+import { registryKey } from './reading';
+
+/**
+ * The many objects that every cluster begins with. The real server asks itself for each; here they go to etcd together,
+ * as they are written, past all stages: a start stays cheap, and the timeline empty.
+ */
+
+interface Stock {
+  /** Complete, but for uid, time and generation. */
+  readonly objects: readonly Wanted[];
+  /** What becomes of one that somebody has changed; the same object = it stays. */
+  mended?(found: KubeObject, wanted: Wanted): KubeObject;
+}
+interface Wanted {
+  readonly kind: string;
+  readonly metadata: { readonly name: string; readonly namespace?: string };
+}
+
+/** Asked at each start, and each minute while `isServing`. */
+function stocksOf(_state: ApiServerState): readonly Stock[] {
+  return [{ objects: FLOW_OBJECTS, mended: keptUp }];
+}
+
+/** etcd's --max-txn-ops. */
+const AT_ONCE = 128;
+
+/** Writes what is missing, until its own cache shows that nothing is. */
+export function stockUp(turn: ServerTurn): void {
+  const { stocking, cache, etcd } = turn.state;
+  if (typeof stocking !== 'number' || !cache.isReady || cache.revision < stocking) return;
+  if (etcd.calls.some(({ what }) => what === 'stock')) return;
+  const writes = stocksOf(turn.state).flatMap((stock) => writesFor(turn, stock));
+  if (writes.length === 0) turn.state = { ...turn.state, stocking: 'done' };
+  while (writes.length > 0) {
+    const some = writes.splice(0, AT_ONCE);
+    const compare = some.flatMap((one) => one.compare);
+    const success = some.flatMap((one) => one.success);
+    askEtcd(turn, { op: 'txn', compare, success, failure: [] }, 'stock');
+  }
+}
+
+function writesFor(turn: ServerTurn, { objects, mended }: Stock) {
+  const creationTimestamp = timestamp(turn.state.epoch, turn.now);
+  return objects.flatMap((wanted) => {
+    const kind = KINDS.find((one) => one.kind === wanted.kind) as Kind; // it stocks what it serves
+    const key = registryKey(kind, wanted.metadata.namespace ?? '', wanted.metadata.name);
+    const found = turn.state.cache.objects.get(key);
+    if (found !== undefined) {
+      const object = mended?.(found, wanted) ?? found;
+      return object === found ? [] : writing(key, object, Number(found.metadata.resourceVersion));
+    }
+    const metadata = {
+      ...wanted.metadata,
+      uid: drawUid(turn),
+      creationTimestamp,
+      resourceVersion: '',
+      ...(kind.renewed !== null && { generation: 1 }),
+    };
+    return writing(key, { apiVersion: kind.apiVersion, ...wanted, metadata }, 0);
+  });
+}
+
+/** Where another server was quicker, the cache will soon tell; after an error etcd is left alone for a second. */
+export function stocked(turn: ServerTurn, response: TxnResponse | undefined): void {
+  const stocking = response?.succeeded === true ? response.rev : 'paused';
+  turn.state = { ...turn.state, stocking };
+  if (stocking === 'paused')
+    wake(turn, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
+}
