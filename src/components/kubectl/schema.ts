@@ -13,7 +13,11 @@ export const manifests = v.pipe(
 );
 
 const word = v.pipe(v.string('write a name'), v.maxLength(300));
-const words = v.pipe(v.array(word, 'write a list of groups, such as [dev]'), v.maxLength(20));
+const words = v.pipe(
+  v.array(word, 'write a list of groups, such as [dev]'),
+  v.maxLength(20),
+  v.readonly(),
+);
 const WHO = 'write { token: abc }, { user: alice, groups: [dev] } or { anonymous: true }';
 
 /** What a command shows in place of the administrator's certificate, and whom it wants to be taken for. */

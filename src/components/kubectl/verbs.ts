@@ -472,8 +472,7 @@ function offer(
 
 const request = verb('request', {
   on: 'kubernetes',
-  about:
-    'Sends one HTTP request to the API server, as any client could. `by` says who speaks, here as with the verbs of kubectl: `{ token }`, `{ user, groups }` (a certificate) or `{ anonymous: true }`, and beside them `as`, `asGroups`, `headers`.',
+  about: 'Sends one HTTP request to the API server, as any client could.',
   example: { method: 'GET', path: '/api/v1/nodes' },
   fields: {
     method: v.optional(v.picklist(METHODS, `write one of ${METHODS.join(', ')}`), 'GET'),

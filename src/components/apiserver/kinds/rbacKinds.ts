@@ -72,7 +72,7 @@ function roleCauses({ kind: type, rules, aggregationRule }: Role): Causes {
       required(field, 'at least one clusterRoleSelector required if aggregationRule is non-nil'),
     );
   for (const [i, selector] of selectors.entries()) {
-    const wrong = labelSelectorCauses(`${field}[${i}]`, selector);
+    const wrong = labelSelectorCauses(selector, `${field}[${i}]`);
     if (wrong.length > 0)
       causes.push(...wrong, invalidValue(`${field}[${i}]`, null, 'invalid label selector.'));
   }
