@@ -111,7 +111,7 @@ const SCALARS: Readonly<Record<string, string>> = {
   'number/int32': 'int32',
   'number/int64': 'int64',
   'string/': 'string',
-  'string/byte': 'string',
+  'string/byte': 'bytes',
 };
 
 interface Attribute {

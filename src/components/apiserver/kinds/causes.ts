@@ -6,6 +6,39 @@ import type { StatusCause } from '../../../kube/types';
 export type Causes = readonly StatusCause[];
 export const FINE: Causes = [];
 
+/** A cause where something is the case. */
+export function when(isSo: boolean, cause: StatusCause): Causes {
+  return isSo ? [cause] : FINE;
+}
+
+/** What a rule says of each item of a list, at `field[0]` and so on. */
+export function each<T>(
+  list: readonly T[] | undefined,
+  field: string,
+  rule: (item: T, field: string, position: number) => Causes,
+): Causes {
+  return list?.flatMap((item, i) => rule(item, `${field}[${i}]`, i)) ?? FINE;
+}
+
+export function overlong(field: string, most: number): StatusCause {
+  return cause(
+    'FieldValueTooLong',
+    field,
+    `Too long: may not be more than ${most} byte${most === 1 ? '' : 's'}`,
+  );
+}
+
+export function overfull(field: string, { length }: readonly unknown[], most: number): Causes {
+  return when(
+    length > most,
+    cause(
+      'FieldValueTooMany',
+      field,
+      `Too many: ${length}: must have at most ${most} item${most === 1 ? '' : 's'}`,
+    ),
+  );
+}
+
 export function required(field: string, detail = ''): StatusCause {
   return cause('FieldValueRequired', field, detailed('Required value', detail));
 }

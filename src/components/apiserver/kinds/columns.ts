@@ -33,6 +33,20 @@ export function wide<O extends KubeObject>(
   return { ...column(name, cell), isWide: true };
 }
 
+/** A column of numbers, of which Go leaves out zero. */
+export function counted<O extends KubeObject>(
+  name: string,
+  cell: (object: O) => number | undefined,
+): Column {
+  return { ...column<O>(name, (object) => cell(object) ?? 0), type: 'integer' };
+}
+
+/** `a,b,c + 2 more...`. */
+export function firstOf(all: readonly string[], most = 3, between = ','): string {
+  const shown = all.slice(0, most).join(between);
+  return all.length > most ? `${shown} + ${all.length - most} more...` : shown;
+}
+
 export const NAME = column('Name', ({ metadata }) => metadata.name);
 export const AGE = column('Age', ({ metadata }, since) => since(metadata.creationTimestamp));
 /** What stands beside the name of a kind that has no printer of its own. */
@@ -61,7 +75,7 @@ function listed(
 }
 
 /** `app=web,tier in (a,b)`, as meta/v1 FormatLabelSelector writes it: sorted by key. */
-function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector): string {
+export function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector = {}): string {
   const parts = [
     ...Object.entries(matchLabels ?? {}).map(([key, value]) => ({ key, text: `${key}=${value}` })),
     ...matchExpressions.map(({ key, operator, values = [] }) => {

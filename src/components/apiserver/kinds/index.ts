@@ -1,6 +1,6 @@
 import { autoscalerKind } from './autoscalerKind';
 import { budgetKind } from './budgetKind';
-import { configMapKind } from './configMapKind';
+import { configMapKind, secretKind, serviceAccountKind } from './configKinds';
 import { definitionKind } from './definitionKind';
 import { deploymentKind } from './deploymentKind';
 import { endpointSliceKind, endpointsKind } from './endpointKinds';
@@ -18,7 +18,6 @@ import { limitRangeKind, resourceQuotaKind } from './quotaKinds';
 import { clusterRoleBindingKind, clusterRoleKind, roleBindingKind, roleKind } from './rbacKinds';
 import { replicaSetKind } from './replicaSetKind';
 import { runtimeClassKind } from './runtimeClassKind';
-import { secretKind, serviceAccountKind } from './secretKinds';
 import { serviceKind } from './serviceKind';
 import {
   controllerRevisionKind,

@@ -53,6 +53,8 @@ export interface Kind extends Resource {
   readonly isUnconditional: boolean;
   /** DELETE answers with the object, where others say that it went well. */
   readonly returnsDeleted: boolean;
+  /** Whoever asks for it is warned so; '' = nobody. */
+  readonly deprecation: string;
   /** Of its tables, from left to right. */
   readonly columns: readonly Column[];
 }
@@ -82,9 +84,27 @@ export function kind(given: Given): Kind {
     isCreatedByUpdate: false,
     isUnconditional: true,
     returnsDeleted: false,
+    deprecation: '',
     columns: [NAME, AGE],
     ...given,
   };
+}
+
+interface Rules<O> {
+  readonly defaulted?: (object: O) => O;
+  readonly created?: (object: O) => O | KubeObject;
+  readonly updated?: (object: O, before: O) => O;
+  readonly refused?: (object: O, before: O | null) => Causes;
+  readonly warned?: (object: O, before: O | null) => readonly string[];
+  readonly renewed?: (object: O, before: O) => boolean;
+  readonly fields?: (object: O) => Readonly<Record<string, string>>;
+}
+
+/** The same with rules that know the type of their objects. */
+export function typedKind<O extends KubeObject>(
+  given: Omit<Given, keyof Rules<O>> & Rules<O>,
+): Kind {
+  return kind(given as unknown as Given); // they get only what was decoded as this kind
 }
 
 type Fields = Readonly<Record<string, unknown>>;

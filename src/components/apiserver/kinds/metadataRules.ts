@@ -1,5 +1,5 @@
 import type { KubeObject, Labels, ObjectMeta, OwnerReference } from '../../../kube/types';
-import { type Causes, FINE, forbiddenField, invalidValue, required } from './causes';
+import { type Causes, FINE, forbiddenField, invalidValue, overlong, required } from './causes';
 
 /** Names, labels and the rest of an object's metadata (apimachinery util/validation and api/validation). */
 
@@ -109,6 +109,54 @@ export function judged(field: string, value: string, rule: NameRule): Causes {
   return rule(value).map((wrong) => invalidValue(field, value, wrong));
 }
 
+/** The same of a value that may be missing. */
+export function optional(field: string, value: string | undefined, rule: NameRule): Causes {
+  return value ? judged(field, value, rule) : FINE;
+}
+
+/** The same of one that may not. */
+export function needed(field: string, value: string | undefined, rule: NameRule, why = ''): Causes {
+  return value ? judged(field, value, rule) : [required(field, why)];
+}
+
+const KEY = '[-._a-zA-Z0-9]+';
+const IS_KEY = whole(KEY);
+const NOT_KEY = format(
+  "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
+  KEY,
+  'key.name',
+  'KEY_NAME',
+  'key-name',
+);
+
+/** Of ConfigMaps and Secrets: it becomes the name of a file. */
+export const configKey: NameRule = (key) => [
+  ...tooLong(key, 253),
+  ...(IS_KEY.test(key) ? [] : [NOT_KEY]),
+  ...(/^\.\.?$/.test(key) ? [`must not be '${key}'`] : []),
+  ...(/^\.\../.test(key) ? ["must not start with '..'"] : []),
+];
+
+const WILDCARD = `\\*\\.${SUBDOMAIN}`;
+const NOT_WILDCARD = format(
+  "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
+  WILDCARD,
+  '*.example.com',
+);
+
+export const wildcardHost: NameRule = (host) => {
+  if (!host.includes('*')) return subdomain(host);
+  return whole(WILDCARD).test(host) ? tooLong(host, 253) : [NOT_WILDCARD];
+};
+
+/** The name of somebody's controller (IsDomainPrefixedPath). */
+export function domainPathCauses(field: string, text: string): Causes {
+  const domain = /^([^/]+)\/./.exec(text)?.[1];
+  return domain === undefined
+    ? needed(field, text, () => ['must be a domain-prefixed path (such as "acme.io/foo")'])
+    : judged(field, domain, subdomain);
+}
+
 export function labelCauses(field: string, labels: Labels = {}): Causes {
   return Object.entries(labels).flatMap(([key, value]) => [
     ...judged(field, key, qualifiedName),
@@ -125,9 +173,7 @@ export function annotationCauses(field: string, annotations: Labels = {}): Cause
   const keys = entries.flatMap(([key]) =>
     qualifiedName(key.toLowerCase()).map((wrong) => invalidValue(field, key, wrong)),
   );
-  if (size <= ANNOTATIONS_MOST) return keys;
-  const message = `Too long: may not be more than ${ANNOTATIONS_MOST} bytes`;
-  return [...keys, { reason: 'FieldValueTooLong', message, field }];
+  return size <= ANNOTATIONS_MOST ? keys : [...keys, overlong(field, ANNOTATIONS_MOST)];
 }
 
 /** Of an object that is created, or changed from `before`; what has not changed was judged before. */

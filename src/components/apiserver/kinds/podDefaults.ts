@@ -42,6 +42,22 @@ export function replaced<T extends object>(given: T, fields: Partial<T>): T {
   return given;
 }
 
+/**
+ * Defaults at any depth, written in the shape of the object: a value stands where there is none or an empty text, an
+ * object is made if need be, `[x]` holds for each item of a list, and a function changes what is there.
+ */
+export function completed<T>(given: T, defaults: unknown): T {
+  if (typeof defaults === 'function') return given === undefined ? given : defaults(given);
+  if (Array.isArray(defaults))
+    return (given && mapped(given as unknown[], (item) => completed(item, defaults[0]))) as T;
+  if (typeof defaults !== 'object')
+    return given === undefined || given === '' ? (defaults as T) : given;
+  const object = (given ?? {}) as Fields;
+  const fields: Record<string, unknown> = {};
+  for (const name in defaults) fields[name] = completed(object[name], (defaults as Fields)[name]);
+  return replaced(object, fields) as T;
+}
+
 const POD = {
   restartPolicy: 'Always',
   terminationGracePeriodSeconds: 30,

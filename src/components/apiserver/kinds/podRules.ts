@@ -10,6 +10,7 @@ import type {
   Taint,
   Toleration,
 } from '../../../kube/types';
+import { portName } from './addressRules';
 import {
   atLeastZero,
   type Causes,
@@ -117,6 +118,7 @@ function between(most: number): string {
 
 /** A port number, or the name of one. */
 export function portCauses(port: number | string | undefined, field: string): Causes {
+  if (typeof port === 'string') return judged(field, port, portName);
   return typeof port === 'number' && !within(port, MOST_PORT)
     ? [invalidValue(field, port, between(MOST_PORT))]
     : FINE;
@@ -291,7 +293,10 @@ function mountCauses(
 }
 
 /** Requests and limits of a container (ValidateContainerResourceRequirements). */
-function resourceCauses({ requests = {}, limits = {} }: Resources = {}, field: string): Causes {
+export function resourceCauses(
+  { requests = {}, limits = {} }: Resources = {},
+  field: string,
+): Causes {
   const amounts = (given: Readonly<Record<string, string>>, where: string) =>
     Object.entries(given).flatMap(([name, amount]) =>
       amountCauses(name, amount, `${field}.${where}[${name}]`),
@@ -378,7 +383,7 @@ function probeCauses(probe: Probe | undefined, field: string, endsContainer: boo
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
-function tolerationCauses(toleration: Toleration, field: string): Causes {
+export function tolerationCauses(toleration: Toleration, field: string): Causes {
   const { key = '', operator = 'Equal', value = '', effect, tolerationSeconds } = toleration;
   const at = `${field}.operator`;
   const anyKey =

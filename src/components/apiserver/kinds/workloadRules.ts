@@ -1,4 +1,4 @@
-import { selects } from '../../../kube/labelSelectors';
+import { requirementsOf, selects } from '../../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, PodTemplate, ReplicaSet } from '../../../kube/types';
 import {
   atLeastZero,
@@ -6,13 +6,14 @@ import {
   FINE,
   forbiddenField,
   invalidValue,
+  oneOf,
   required,
-  unsupported,
+  when,
 } from './causes';
 import { labelSelectorCauses } from './placementRules';
 import { specWarnings, templateCauses } from './podRules';
 
-/** What ReplicaSets and Deployments have in common (pkg/apis/apps/validation/validation.go). */
+/** What workloads have in common (pkg/apis/apps/validation/validation.go). */
 interface Workload {
   readonly replicas: number;
   readonly minReadySeconds?: number;
@@ -28,8 +29,10 @@ export function workloadCauses({
 }: Workload): Causes {
   return [
     ...atLeastZero('spec.replicas', replicas),
-    ...selectorCauses(selector),
-    ...templateOf(selector, template),
+    ...selectorCauses(selector, 'deployment'),
+    ...mismatchCauses(selector, template),
+    ...templateCauses(template, 'spec.template'),
+    ...endlessCauses(template, 'ReplicaSet'),
     ...atLeastZero('spec.minReadySeconds', minReadySeconds),
   ];
 }
@@ -41,39 +44,48 @@ export function workloadWarnings(object: KubeObject, before: KubeObject | null):
     : specWarnings((object as ReplicaSet).spec.template.spec, 'spec.template.spec');
 }
 
-function selectorCauses(selector: LabelSelector | undefined): Causes {
+export function isEmptySelector(selector: LabelSelector | undefined): boolean {
+  return selector !== undefined && requirementsOf(selector).length === 0;
+}
+
+export function selectorCauses(selector: LabelSelector | undefined, whose: string): Causes {
   const field = 'spec.selector';
   if (selector === undefined) return [required(field)];
-  const { matchLabels = {}, matchExpressions = [] } = selector;
-  const isEmpty = Object.keys(matchLabels).length + matchExpressions.length === 0;
-  const why = 'empty selector is invalid for deployment';
+  return isEmptySelector(selector)
+    ? [invalidValue(field, selector, `empty selector is invalid for ${whose}`)]
+    : labelSelectorCauses(selector, field);
+}
+
+export function mismatchCauses(
+  selector: LabelSelector | undefined,
+  { metadata }: PodTemplate,
+): Causes {
+  const why = '`selector` does not match template `labels`';
+  return selects(selector, metadata?.labels)
+    ? FINE
+    : [invalidValue('spec.template.metadata.labels', metadata?.labels, why)];
+}
+
+/** Pods that are kept in being may not end by themselves. */
+export function endlessCauses({ spec }: PodTemplate, kind: string): Causes {
+  const field = 'spec.template.spec';
   return [
-    ...labelSelectorCauses(selector, field),
-    ...(isEmpty ? [invalidValue(field, selector, why)] : FINE),
+    ...oneOf(`${field}.restartPolicy`, spec.restartPolicy, ['Always']),
+    ...when(
+      spec.activeDeadlineSeconds !== undefined,
+      forbiddenField(
+        `${field}.activeDeadlineSeconds`,
+        `activeDeadlineSeconds in ${kind} is not Supported`,
+      ),
+    ),
   ];
 }
 
-function templateOf(selector: LabelSelector | undefined, template: PodTemplate): Causes {
-  const field = 'spec.template';
-  const { metadata, spec } = template;
-  const { restartPolicy, activeDeadlineSeconds } = spec;
-  const mismatch = '`selector` does not match template `labels`';
-  return [
-    ...(selects(selector, metadata?.labels)
-      ? FINE
-      : [invalidValue(`${field}.metadata.labels`, metadata?.labels, mismatch)]),
-    ...templateCauses(template, field),
-    // What is no policy at all has been said already.
-    ...(restartPolicy === 'OnFailure' || restartPolicy === 'Never'
-      ? [unsupported(`${field}.spec.restartPolicy`, restartPolicy, ['Always'])]
-      : FINE),
-    ...(activeDeadlineSeconds === undefined
-      ? FINE
-      : [
-          forbiddenField(
-            `${field}.spec.activeDeadlineSeconds`,
-            'activeDeadlineSeconds in ReplicaSet is not Supported',
-          ),
-        ]),
-  ];
+/** Jobs and ReplicationControllers without labels have those of their pods. */
+export function withTemplateLabels<
+  O extends KubeObject & { readonly spec: Pick<Workload, 'template'> },
+>(object: O): O {
+  const { metadata, spec } = object;
+  const labels = spec.template.metadata?.labels;
+  return metadata.labels || !labels ? object : { ...object, metadata: { ...metadata, labels } };
 }

@@ -60,6 +60,7 @@ const SCALARS: Readonly<Record<string, Reader>> = {
   int64: scalar('int64', (value) => Number.isInteger(value)),
   float64: scalar('float64', (value) => typeof value === 'number'),
   IntOrString: scalar('int32', (value) => typeof value === 'string' || Number.isInteger(value)),
+  bytes: readBytes,
   Quantity: readQuantity,
   Time: readTime,
   MicroTime: readTime,
@@ -134,7 +135,7 @@ function mapReader(type: string): Reader {
 function zeroOf(type: string): unknown {
   if (/^(int|Int|Quantity)/.test(type)) return 0;
   if (type.startsWith('[]')) return [];
-  if (type === 'string' || Array.isArray(TYPES[type])) return '';
+  if (type === 'string' || type === 'bytes' || Array.isArray(TYPES[type])) return '';
   return type in TYPES && type !== 'LabelSelector' ? {} : undefined;
 }
 
@@ -219,6 +220,20 @@ function readQuantity(value: unknown, _at: Place, reading: Reading): unknown {
   const error = quantityError(text);
   if (error === '') return canonicalQuantity(text);
   if (reading.error === '') reading.error = error;
+  return undefined;
+}
+
+/** Base64 with its padding; breaks of lines mean nothing. */
+function readBytes(value: unknown, at: Place, reading: Reading): unknown {
+  if (typeof value !== 'string') return mismatch(value, '[]uint8', at, reading);
+  const text = value.replace(/[\r\n]/g, '');
+  const digits = text.search(/[^A-Za-z0-9+/]|$/);
+  const odd = digits % 4;
+  const padding = odd < 2 ? '' : '='.repeat(4 - odd);
+  const rest = text.slice(digits);
+  if (odd !== 1 && rest === padding) return text;
+  const padded = rest.startsWith(padding) ? padding.length : Number(rest === '=');
+  reading.error ||= `illegal base64 data at input byte ${digits + (rest === '' ? -odd : padded)}`;
   return undefined;
 }
 

@@ -131,6 +131,7 @@ const MAP = 'map[string]';
 const SIMPLE: Readonly<Record<string, object>> = {
   any: { type: 'object' },
   boolean: { type: 'boolean' },
+  bytes: { type: 'string', format: 'byte' },
   float64: { type: 'number', format: 'double' },
   int32: { type: 'integer', format: 'int32' },
   int64: { type: 'integer', format: 'int64' },

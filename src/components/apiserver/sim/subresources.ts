@@ -1,15 +1,16 @@
-import { requirementsOf } from '../../../kube/labelSelectors';
 import type { PersistentVolume } from '../../../kube/storage';
 import { timestamp } from '../../../kube/time';
 import type {
   Condition,
   KubeObject,
   LabelSelector,
+  Labels,
   Pod,
   ReplicaSet,
   Status,
 } from '../../../kube/types';
 import { atLeastZero } from '../kinds/causes';
+import { labelsText, selectorText } from '../kinds/columns';
 import type { Kind } from '../kinds/kind';
 import { fieldOf, withField } from '../kinds/kind';
 import type { InFlight } from '../types';
@@ -41,20 +42,13 @@ export function scaleOf(object: KubeObject): Scale {
       creationTimestamp,
     },
     spec: { replicas: spec.replicas },
-    status: { replicas: status?.replicas ?? 0, selector: written(spec.selector) },
+    status: { replicas: status?.replicas ?? 0, selector: written(object, spec.selector) },
   };
 }
 
-/** `app=web,tier in (a,b)`, by the order of the keys (labels.Selector, String). */
-function written(selector: LabelSelector): string {
-  const parts = requirementsOf(selector).map(({ key, operator, values = [] }) => {
-    if (operator === 'Exists') return key;
-    if (operator === 'DoesNotExist') return `!${key}`;
-    const isOne =
-      operator === 'In' && values.length === 1 && selector.matchLabels?.[key] === values[0];
-    return isOne ? `${key}=${values[0]}` : `${key} ${operator.toLowerCase()} (${values.join(',')})`;
-  });
-  return parts.sort().join(',');
+/** That of a ReplicationController is plain labels. */
+function written({ kind }: KubeObject, selector: LabelSelector): string {
+  return kind === 'ReplicationController' ? labelsText(selector as Labels) : selectorText(selector);
 }
 
 /** What a Scale asks of its workload (registry/apps/deployment/storage, scaleUpdatedObjectInfo). */
