@@ -90,7 +90,21 @@ const ONE = 10n ** 9n;
 
 function canonicalize(text: string): string {
   const nanos = nanosOf(text);
-  if (nanos === null) return text;
+  return nanos === null ? text : writtenLike(text, nanos);
+}
+
+/** Negative if the first is less. */
+export function compareQuantities(a: string, b: string): number {
+  return Number((nanosOf(a) ?? 0n) - (nanosOf(b) ?? 0n));
+}
+
+/** Binary or decimal as the first one is, unless that is zero (Quantity.Add). */
+export function sumOf(a: string, b: string): string {
+  const first = nanosOf(a) ?? 0n;
+  return writtenLike(first === 0n ? b : a, first + (nanosOf(b) ?? 0n));
+}
+
+function writtenLike(text: string, nanos: bigint): string {
   if (nanos === 0n) return '0';
   const size = nanos < 0n ? -nanos : nanos;
   // Small or broken numbers of a binary suffix are written with a decimal one.

@@ -25,6 +25,7 @@ import { volumeBinder } from './persistentvolume';
 import { podGarbageCollector } from './podgc';
 import { claimProtection, volumeProtection } from './protection';
 import { replicaSetController } from './replicaset';
+import { resourceQuotaController } from './resourcequota';
 import {
   begin,
   type Controller,
@@ -54,6 +55,7 @@ const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  resourceQuotaController,
   volumeBinder,
   claimProtection,
   volumeProtection,
@@ -136,6 +138,11 @@ function startControllers(turn: ManagerTurn): void {
 
 /** Tells a change to whoever follows that cache. */
 function spread(turn: ManagerTurn, change: Change): readonly Controller[] {
+  if (!(change.informer in RESOURCES)) {
+    const following = CONTROLLERS.filter(({ hearsOwn }) => hearsOwn);
+    for (const { name, hearsOwn } of following) hearsOwn?.(change, deskOf(turn, name));
+    return following;
+  }
   const { controlled } = turn.state;
   turn.state = { ...turn.state, controlled: withChange(controlled, change) };
   const concerned = CONTROLLERS.filter(({ hears }) => change.informer in hears);

@@ -132,7 +132,7 @@ interface Discovery {
 }
 
 /** What a namespace can hold, the server says each time. */
-function* discover(path: string): Sync<Served[]> {
+export function* discover(path: string): Sync<Served[]> {
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
   const { items } = yield* must<Discovery>(
     yield* ask({ method: 'GET', path, headers: { accept } }),

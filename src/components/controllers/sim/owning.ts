@@ -3,6 +3,7 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
+import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
@@ -34,6 +35,7 @@ interface Kinds {
   readonly configmaps: KubeObject & { readonly data?: object };
   readonly clusterroles: Role;
   readonly poddisruptionbudgets: PodDisruptionBudget;
+  readonly resourcequotas: ResourceQuota;
   readonly persistentvolumes: PersistentVolume;
   readonly persistentvolumeclaims: PersistentVolumeClaim;
   readonly storageclasses: StorageClass;
@@ -56,6 +58,7 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   configmaps: { apiVersion: 'v1', resource: 'configmaps' },
   clusterroles: { apiVersion: `${RBAC}/v1`, resource: 'clusterroles' },
   poddisruptionbudgets: { apiVersion: 'policy/v1', resource: 'poddisruptionbudgets' },
+  resourcequotas: { apiVersion: 'v1', resource: 'resourcequotas' },
   persistentvolumes: { apiVersion: 'v1', resource: 'persistentvolumes' },
   persistentvolumeclaims: { apiVersion: 'v1', resource: 'persistentvolumeclaims' },
   storageclasses: { apiVersion: 'storage.k8s.io/v1', resource: 'storageclasses' },

@@ -1,8 +1,14 @@
 import { assert } from '../../../kernel/assert';
 import { chart, setup, waysOf } from '../../../kernel/machine';
 import type { Body, EventId, Micros } from '../../../kernel/types';
-import { type Answer, type Ask, call, callAfter } from '../../../kube/client/apiClient';
-import type { Change } from '../../../kube/client/informer';
+import {
+  type Answer,
+  type Ask,
+  call,
+  callAfter,
+  type Wanted,
+} from '../../../kube/client/apiClient';
+import { type Change, follow } from '../../../kube/client/informer';
 import { report } from '../../../kube/client/recorder';
 import {
   add,
@@ -56,6 +62,8 @@ export interface Controller<M = unknown> {
   readonly memory: M;
   /** What it does about a change, by the names of the caches that it follows. */
   readonly hears: Readonly<Record<string, (change: Change<never>, desk: Desk<M>) => void>>;
+  /** The same for caches that a sync has begun. */
+  readonly hearsOwn?: (change: Change, desk: Desk<M>) => void;
   /** Caches that it only looks into. */
   readonly reads?: readonly string[];
   sync(job: Job<M>): Sync;
@@ -93,6 +101,8 @@ export interface Job<M = unknown> extends Desk<M> {
   ): void;
   /** A reason in the trace; `cause` = an earlier event that it rests on. */
   note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void;
+  /** Begins a cache, unless there is one of that name. */
+  follow(name: string, wanted: Wanted): void;
   /** Puts its key back, later each time until a sync goes well. */
   queueRateLimited(): void;
 }
@@ -436,6 +446,11 @@ class Run implements Job {
 
   queue(key: string, after = 0): void {
     if (this.isLive) enqueue(this.turn, this.controller.name, key, after);
+  }
+
+  follow(name: string, wanted: Wanted): void {
+    if (this.isLive && !(name in this.turn.state.connection.informers))
+      follow(this.turn, name, wanted);
   }
 
   queueRateLimited(): void {

@@ -1,6 +1,7 @@
 import type { Micros } from '../../../../kernel/types';
-import type { KubeObject, Status } from '../../../../kube/types';
+import type { Container, KubeObject, Pod, PodSpec, Status } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
+import { mapped, replaced } from '../../kinds/podDefaults';
 import type { InFlight, Mutation, Reply, User } from '../../types';
 import { REGISTRY, type ServerTurn } from '../etcd';
 import type { Ask } from '../loopback';
@@ -14,6 +15,8 @@ type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
 export interface Plugin<O = KubeObject | null, M = unknown> {
   /** As the flags name it. */
   readonly name: string;
+  /** It runs only if --enable-admission-plugins names it. */
+  readonly isOptional?: true;
   /** `CREATE pods`, `UPDATE pods/status`, `DELETE deployments.apps`; absent = it is asked about every write. */
   readonly handles?: readonly `${Operation} ${string}`[];
   /** Before validation: it may change the object. */
@@ -86,4 +89,28 @@ export function withSpec<O extends KubeObject & { readonly spec?: object }>(
   change: Partial<O['spec']>,
 ): O {
   return { ...object, spec: { ...object.spec, ...change } };
+}
+
+/** Init containers first. */
+export function containersOf({ initContainers = [], containers = [] }: PodSpec): Container[] {
+  return [...initContainers, ...containers];
+}
+
+/** The same pod where no container is changed. */
+export function withContainers(
+  pod: Pod,
+  change: (container: Container, isInit: boolean) => Container,
+): Pod {
+  const { containers, initContainers } = pod.spec;
+  const changed = {
+    containers: mapped(containers, (one) => change(one, false)),
+    initContainers: mapped(initContainers, (one) => change(one, true)),
+  } as Partial<PodSpec>; // what was absent stays so
+  return replaced(pod, { spec: replaced(pod.spec, changed) });
+}
+
+/** Several errors as one (apimachinery util/errors, NewAggregate). */
+export function aggregate(errors: readonly string[]): string {
+  const all = [...new Set(errors)];
+  return all.length > 1 ? `[${all.join(', ')}]` : all.join();
 }
