@@ -15,7 +15,13 @@ import { KINDS } from '../src/components/apiserver/kinds/index.ts';
 const TARGET = 'src/components/apiserver/fields.json';
 
 /** What is sent beside the objects themselves. */
-const OTHERS = ['V1Binding', 'V1DeleteOptions', 'V1Scale', 'V1Eviction'];
+const OTHERS = [
+  'V1HorizontalPodAutoscaler',
+  'V1Binding',
+  'V1DeleteOptions',
+  'V1Scale',
+  'V1Eviction',
+];
 
 /** The client knows these only as strings. */
 const QUANTITIES = new Set([
@@ -130,7 +136,10 @@ const roots = [
   ),
   ...OTHERS,
 ];
-const types: Record<string, Record<string, string>> = {};
+const types: Record<string, Record<string, string>> = {
+  // All else of a custom object is its definition's.
+  CustomResource: { apiVersion: 'string', kind: 'string', metadata: 'ObjectMeta' },
+};
 for (const root of roots) add(root);
 const sorted = Object.entries({ ...types, ...ENUMS }).sort(([a], [b]) => (a < b ? -1 : 1));
 // One type a line: a change of release can be read as one.
@@ -169,5 +178,6 @@ function typeOf(type: string, format: string, isQuantity: boolean): string {
 
 /** `V1Container` is `Container` in Go; a name that several groups have keeps its group: `RbacSubject`. */
 function nameOf(model: string): string {
+  if (model.startsWith('V1HorizontalPodAutoscaler')) return model;
   return model.replace(/(Core)?V[12]/, '');
 }

@@ -11,7 +11,7 @@ import {
   when,
 } from './causes';
 import { AGE, column, counted, firstOf, NAME } from './columns';
-import { typedKind } from './kind';
+import { type Kind, typedKind, withField } from './kind';
 import { dnsLabel, needed, pathSegment } from './metadataRules';
 import { completed, filled } from './podDefaults';
 
@@ -63,6 +63,9 @@ interface Rules {
   }[];
 }
 
+/** DefaultCPUUtilization. */
+const SHARE = 80;
+
 function cpuAt(averageUtilization: number): Metric {
   return {
     type: 'Resource',
@@ -88,7 +91,7 @@ export const autoscalerKind = typedKind<Autoscaler>({
   defaulted: (object) =>
     completed(object, {
       spec: (spec: object) =>
-        completed(filled(spec, { minReplicas: 1, metrics: [cpuAt(80)] }), {
+        completed(filled(spec, { minReplicas: 1, metrics: [cpuAt(SHARE)] }), {
           behavior: ({ scaleUp = {}, scaleDown = {} }) => ({
             scaleUp: filled(scaleUp, UP),
             scaleDown: filled(scaleDown, DOWN),
@@ -150,6 +153,50 @@ export const autoscalerKind = typedKind<Autoscaler>({
     AGE,
   ],
 });
+
+/** `autoscaling/v1` knows one metric, the share of cpu. What it cannot say stays as it is stored. */
+export const firstAutoscalerKind: Kind = {
+  ...autoscalerKind,
+  apiVersion: 'autoscaling/v1',
+  type: 'V1HorizontalPodAutoscaler',
+  subresources: [],
+  defaulted: (object) => {
+    const { spec: given = { scaleTargetRef: { kind: '', name: '' }, maxReplicas: 0 } } = object as {
+      readonly spec?: Readonly<Record<string, unknown>>;
+    };
+    const { targetCPUUtilizationPercentage: share, ...rest } = given;
+    const spec = typeof share === 'number' ? { ...rest, metrics: [cpuAt(share)] } : rest;
+    return autoscalerKind.defaulted({
+      ...withField(object, 'spec', spec),
+      apiVersion: autoscalerKind.apiVersion,
+    });
+  },
+  updated: (object, before) => {
+    const [{ spec }, { spec: old, status }] = [object as Autoscaler, before as Autoscaler];
+    // The default is nobody's wish where other metrics stand alone.
+    const isUnsaid = !old.metrics.some(shareIn) && spec.metrics.map(shareIn)[0] === SHARE;
+    const metrics = [
+      ...old.metrics.filter((one) => !shareIn(one)),
+      ...(isUnsaid ? [] : spec.metrics),
+    ];
+    return { ...object, spec: { ...old, ...spec, metrics }, status };
+  },
+  shown: (object) => {
+    const { metrics, behavior, ...spec } = (object as Autoscaler).spec;
+    const { currentReplicas = 0, desiredReplicas = 0 } = (object as Autoscaler).status;
+    const share = metrics.map(shareIn).find(Boolean);
+    return {
+      ...object,
+      apiVersion: 'autoscaling/v1',
+      spec: { ...spec, ...(share && { targetCPUUtilizationPercentage: share }) },
+      status: { currentReplicas, desiredReplicas },
+    };
+  },
+};
+
+function shareIn({ resource }: Metric): number | undefined {
+  return resource?.name === 'cpu' ? resource.target.averageUtilization : undefined;
+}
 
 function referenceCauses({ kind, name }: Reference, field: string): Causes {
   return [

@@ -11,7 +11,7 @@ export interface Column {
   readonly isWide?: true;
   /** Absent = text. */
   readonly type?: 'integer' | 'number' | 'boolean' | 'date';
-  readonly cell: (object: KubeObject, since: Since) => string | number | boolean;
+  readonly cell: (object: KubeObject, since: Since) => string | number | boolean | null;
 }
 
 /** An age such as `5m3s`; without a time `<unknown>`. */
@@ -20,7 +20,7 @@ export type Since = (time: string | null | undefined) => string;
 /** A column of one kind, whose objects alone it gets. */
 export function column<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: Since) => string | number | boolean,
+  cell: (object: O, since: Since) => ReturnType<Column['cell']>,
 ): Column {
   return { name, cell: cell as Column['cell'] };
 }

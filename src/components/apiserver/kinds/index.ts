@@ -1,4 +1,4 @@
-import { autoscalerKind } from './autoscalerKind';
+import { autoscalerKind, firstAutoscalerKind } from './autoscalerKind';
 import { budgetKind } from './budgetKind';
 import { configMapKind, secretKind, serviceAccountKind } from './configKinds';
 import { definitionKind } from './definitionKind';
@@ -82,14 +82,25 @@ export const KINDS: readonly Kind[] = [
   priorityLevelKind,
 ];
 
-const byPath = new Map(KINDS.map((one) => [`${one.apiVersion}/${one.resource}`, one]));
+/** With those that are only other versions of them. */
+export const VERSIONS: readonly Kind[] = [...KINDS, firstAutoscalerKind];
+
+const byPath = new Map(VERSIONS.map((one) => [`${one.apiVersion}/${one.resource}`, one]));
 
 /** By `apps/v1` and `deployments`; null = it is not served. */
 export function kindAt(apiVersion: string, resource: string): Kind | null {
   return byPath.get(`${apiVersion}/${resource}`) ?? null;
 }
 
+const byPrefix = new Map(KINDS.map((one) => [one.prefix, one]));
+
 /** Whose object lies under a key of etcd; null = none that is served. */
 export function kindOfKey(key: string): Kind | null {
-  return KINDS.find(({ prefix }) => key.startsWith(prefix)) ?? null;
+  // A prefix has one part behind `/registry/`, or two.
+  const first = key.indexOf('/', '/registry/'.length) + 1;
+  return (
+    byPrefix.get(key.slice(0, first)) ??
+    byPrefix.get(key.slice(0, key.indexOf('/', first) + 1)) ??
+    null
+  );
 }

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../kube/types';
 import { type Causes, FINE } from './causes';
 import { AGE, type Column, NAME } from './columns';
 import { type NameRule, subdomain } from './metadataRules';
+import type { Schema } from './schemaRules';
 
 /**
  * One kind of object as the API server knows it: names, place in etcd, and its rules, all pure (pkg/registry/*\/strategy.go,
@@ -12,6 +13,12 @@ import { type NameRule, subdomain } from './metadataRules';
  */
 export interface Kind extends Resource {
   readonly kind: string;
+  /** Its name in `fields.json`. A rule for one built-in kind asks for this: anybody can define another `Node`. */
+  readonly type: string;
+  /** What its definition says; null = it is built in. */
+  readonly custom: Custom | null;
+  /** What is stored, in this version; `defaulted` leads back. null = as it is. */
+  readonly shown: ((object: KubeObject) => KubeObject) | null;
   readonly singular: string;
   readonly shortNames: readonly string[];
   /** `all`: what `kubectl get all` asks for. */
@@ -59,6 +66,19 @@ export interface Kind extends Resource {
   readonly columns: readonly Column[];
 }
 
+interface Custom {
+  readonly schema: Schema;
+  readonly listKind: string;
+  readonly scale: ScalePaths | undefined;
+  readonly isServed: boolean;
+  readonly isEnding: boolean;
+}
+export interface ScalePaths {
+  readonly specReplicasPath: string;
+  readonly statusReplicasPath: string;
+  readonly labelSelectorPath?: string;
+}
+
 type Given = Pick<Kind, 'apiVersion' | 'kind' | 'resource' | 'isNamespaced'> & Partial<Kind>;
 
 /** What a kind does not say: it has a status of its own, no defaults, and nothing is refused. */
@@ -66,6 +86,9 @@ export function kind(given: Given): Kind {
   const { resource } = given;
   return {
     singular: given.kind.toLowerCase(),
+    type: given.kind,
+    custom: null,
+    shown: null,
     shortNames: [],
     categories: [],
     prefix: `/registry/${resource}/`,

@@ -1,6 +1,8 @@
 import { canonicalQuantity, quantityError } from '../../../kube/quantity';
 import { parseTime } from '../../../kube/time';
 import table from '../fields.json' with { type: 'json' };
+import type { Kind } from '../kinds/kind';
+import { pruned } from '../kinds/schemaRules';
 
 /**
  * Reads JSON as an object of its type, as Go does: fields that the type does not have go, wrong types are refused
@@ -25,6 +27,19 @@ export function decodeAs(type: string, value: unknown): Decoded {
   const reading: Reading = { unknown: [], error: '' };
   const read = readerOf(type)(value, { struct: type, path: '', place: '' }, reading);
   return { value: read, ...reading };
+}
+
+/** The same for an object of any kind: a custom one is read by its schema. */
+export function decodeKind(
+  { kind, type = kind, custom }: Pick<Kind, 'kind'> & Partial<Kind>,
+  body: unknown,
+): Decoded {
+  if (!custom || !isObject(body)) return decodeAs(type, body);
+  const { apiVersion, kind: said, metadata, ...rest } = body;
+  const head = decodeAs(type, { apiVersion, kind: said, metadata });
+  const unknown = [...head.unknown];
+  const value = Object.assign({}, head.value, pruned(custom.schema, rest, unknown));
+  return { value, unknown: unknown.sort(), error: head.error };
 }
 
 interface Reading {
@@ -64,6 +79,13 @@ const SCALARS: Readonly<Record<string, Reader>> = {
   Quantity: readQuantity,
   Time: readTime,
   MicroTime: readTime,
+};
+
+/** Fields of which the generated client knows nothing, because they hold one type or another. */
+const UNIONS: Readonly<Record<string, Reader>> = {
+  'JSONSchemaProps.items': (...given) => readerOf('JSONSchemaProps')(...given),
+  'JSONSchemaProps.additionalProperties': (value, ...rest) =>
+    typeof value === 'boolean' ? value : readerOf('JSONSchemaProps')(value, ...rest),
 };
 
 function newReader(type: string): Reader {
@@ -135,6 +157,7 @@ function mapReader(type: string): Reader {
 function zeroOf(type: string): unknown {
   if (/^(int|Int|Quantity)/.test(type)) return 0;
   if (type.startsWith('[]')) return [];
+  if (type === 'any') return null;
   if (type === 'string' || type === 'bytes' || Array.isArray(TYPES[type])) return '';
   return type in TYPES && type !== 'LabelSelector' ? {} : undefined;
 }
@@ -150,12 +173,12 @@ function objectReader(type: string, fields: Readonly<Record<string, string>>): R
   const inside = new Map<string, Reader>();
   const zeros: [string, unknown][] = [];
   for (const [name, own] of Object.entries(fields)) {
-    if (ALWAYS_THERE.test(own) || name === 'state')
+    if (ALWAYS_THERE.test(own) || (name === 'state' && type === 'ContainerStatus'))
       zeros.push([name, zeroOf(own.replace('!', ''))]);
     let reader: Reader | null = null;
     // Types may hold themselves.
     inside.set(name, (...given) => {
-      reader ??= readerOf(own);
+      reader ??= UNIONS[`${type}.${name}`] ?? readerOf(own);
       return reader(...given);
     });
   }

@@ -10,10 +10,12 @@ import type {
   Pod,
   Status,
 } from '../../../kube/types';
+import { type Definition, definitionKind } from '../kinds/definitionKind';
 import { type Kind, withField } from '../kinds/kind';
 import { isEmptied } from '../kinds/namespaceKind';
 import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
 import type { InFlight, Reply, Verdict } from '../types';
+import { endingDefinition } from './definitions';
 import type { ServerTurn } from './etcd';
 import { conflict, forbidden } from './status';
 
@@ -51,12 +53,14 @@ export function ending(
   before: KubeObject,
 ): KubeObject | Status | null {
   const { name } = before.metadata;
-  if (kind.kind === 'PriorityClass' && SYSTEM_CLASSES.some((one) => one.name === name))
+  if (kind.type === 'PriorityClass' && SYSTEM_CLASSES.some((one) => one.name === name))
     return forbidden(kind, name, 'this is a system priority class and cannot be deleted');
   const options = optionsOf(flight);
   const refused = unmet(kind, before, options);
   if (refused !== null) return refused;
-  if (kind.kind === 'Namespace') return endingNamespace(turn, before as Namespace);
+  if (kind === definitionKind && before.metadata.deletionTimestamp === undefined)
+    return endingDefinition(turn, before as Definition);
+  if (kind.type === 'Namespace') return endingNamespace(turn, before as Namespace);
   const finalizers = finalizersFor(before.metadata.finalizers ?? [], options);
   const told = flight.info.subresource === 'eviction' ? evicted(turn, before as Pod) : before;
   const marked = kind.grace === null ? null : gracefully(turn, told, kind.grace, options);

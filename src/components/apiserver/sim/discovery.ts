@@ -1,6 +1,5 @@
 import type { Release } from '../../../kube/release';
 import { versionOf } from '../../../kube/release';
-import { KINDS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import type { Reply } from '../types';
 import { groupOf } from './status';
@@ -11,16 +10,21 @@ import { groupOf } from './status';
  */
 
 /** The answer to a path that names no resource; null = nothing is served there. */
-export function describeServer(path: string, accept: string, release: Release): Reply | null {
+export function describeServer(
+  kinds: Kinds,
+  path: string,
+  accept: string,
+  release: Release,
+): Reply | null {
   const parts = path.split('/').filter((part) => part !== '');
   const [root, ...rest] = parts;
   if (path === '/version') return { code: 200, body: versionInfo(release) };
-  if (root === 'api' && rest.length === 0) return coreVersions(accept);
-  if (root === 'apis' && rest.length === 0) return groups(accept);
-  if (root === 'api' && rest.length === 1) return resources(rest[0] ?? '');
+  if (root === 'api' && rest.length === 0) return coreVersions(kinds, accept);
+  if (root === 'apis' && rest.length === 0) return groups(kinds, accept);
+  if (root === 'api' && rest.length === 1) return resources(kinds, rest[0] ?? '');
   if (root !== 'apis') return null;
-  if (rest.length === 2) return resources(rest.join('/'));
-  const group = groupsOf(true).find(({ name }) => name === rest[0]);
+  if (rest.length === 2) return resources(kinds, rest.join('/'));
+  const group = groupsOf(kinds, true).find(({ name }) => name === rest[0]);
   return group === undefined || rest.length > 1
     ? null
     : { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...group } };
@@ -45,9 +49,9 @@ function versionInfo(release: Release) {
 const AGGREGATED =
   /application\/json;g=apidiscovery\.k8s\.io;v=(v2|v2beta1);as=APIGroupDiscoveryList/;
 
-function coreVersions(accept: string): Reply {
+function coreVersions(kinds: Kinds, accept: string): Reply {
   const version = AGGREGATED.exec(accept)?.[1];
-  if (version !== undefined) return aggregated(version, ['']);
+  if (version !== undefined) return aggregated(kinds, version, ['']);
   const body = {
     kind: 'APIVersions',
     versions: ['v1'],
@@ -56,25 +60,30 @@ function coreVersions(accept: string): Reply {
   return { code: 200, body };
 }
 
-function groups(accept: string): Reply {
-  const named = groupsOf(true);
+function groups(kinds: Kinds, accept: string): Reply {
+  const named = groupsOf(kinds, true);
   const version = AGGREGATED.exec(accept)?.[1];
   if (version !== undefined)
     return aggregated(
+      kinds,
       version,
       named.map(({ name }) => name),
     );
   return { code: 200, body: { kind: 'APIGroupList', apiVersion: 'v1', groups: named } };
 }
 
-const VERSIONS = [...new Set(KINDS.map(({ apiVersion }) => apiVersion))];
+type Kinds = readonly Kind[];
 
-function groupsOf(isNamed: boolean) {
-  const names = [...new Set(VERSIONS.map(groupOf))];
+function allVersions(kinds: Kinds): string[] {
+  return [...new Set(kinds.map(({ apiVersion }) => apiVersion))];
+}
+
+function groupsOf(kinds: Kinds, isNamed: boolean) {
+  const names = [...new Set(allVersions(kinds).map(groupOf))];
   return names
     .filter((name) => (name !== '') === isNamed)
     .map((name) => {
-      const versions = versionsOf(name).map((groupVersion) => ({
+      const versions = versionsOf(kinds, name).map((groupVersion) => ({
         groupVersion,
         version: versionIn(groupVersion),
       }));
@@ -82,25 +91,25 @@ function groupsOf(isNamed: boolean) {
     });
 }
 
-function versionsOf(group: string): readonly string[] {
-  return VERSIONS.filter((apiVersion) => groupOf(apiVersion) === group);
+function versionsOf(kinds: Kinds, group: string): readonly string[] {
+  return allVersions(kinds).filter((apiVersion) => groupOf(apiVersion) === group);
 }
 
 function versionIn(apiVersion: string): string {
   return apiVersion.slice(apiVersion.indexOf('/') + 1);
 }
 
-function aggregated(version: string, names: readonly string[]): Reply {
+function aggregated(kinds: Kinds, version: string, names: readonly string[]): Reply {
   const body = {
     kind: 'APIGroupDiscoveryList',
     apiVersion: `apidiscovery.k8s.io/${version}`,
     metadata: {},
     items: names.map((name) => ({
       metadata: { name, creationTimestamp: null },
-      versions: versionsOf(name).map((apiVersion) => ({
+      versions: versionsOf(kinds, name).map((apiVersion) => ({
         version: versionIn(apiVersion),
         freshness: 'Current',
-        resources: kindsOf(apiVersion).map(discovered),
+        resources: kindsOf(kinds, apiVersion).map(discovered),
       })),
     })),
   };
@@ -109,8 +118,8 @@ function aggregated(version: string, names: readonly string[]): Reply {
 }
 
 /** By name, as the real server has them. */
-function kindsOf(apiVersion: string): readonly Kind[] {
-  const own = KINDS.filter((one) => one.apiVersion === apiVersion);
+function kindsOf(kinds: Kinds, apiVersion: string): readonly Kind[] {
+  const own = kinds.filter((one) => one.apiVersion === apiVersion);
   return own.sort((a, b) => (a.resource < b.resource ? -1 : 1));
 }
 
@@ -162,9 +171,9 @@ function partOf({ apiVersion, kind }: Kind, name: Kind['subresources'][number]) 
 }
 
 /** One group version in the older form, with its subresources as resources of their own. */
-function resources(apiVersion: string): Reply | null {
-  if (!VERSIONS.includes(apiVersion)) return null;
-  const own = kindsOf(apiVersion);
+function resources(kinds: Kinds, apiVersion: string): Reply | null {
+  if (!allVersions(kinds).includes(apiVersion)) return null;
+  const own = kindsOf(kinds, apiVersion);
   const listed = own.flatMap((kind) => [
     {
       name: kind.resource,

@@ -167,9 +167,17 @@ function tell(
 ): void {
   const events = asTable
     ? changes.map((change) => changeAsTable(turn, kind, info, change))
-    : changes;
+    : inVersion(kind, changes);
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
   turn.effects.push({ kind: 'send', to: client, body });
+}
+
+function inVersion({ shown }: Kind, changes: readonly WatchedChange[]): readonly WatchedChange[] {
+  if (shown === null) return changes;
+  return changes.map(({ type, object }) => ({
+    type,
+    object: type === 'ERROR' || type === 'BOOKMARK' ? object : shown(object),
+  }));
 }
 
 /** Says how far the server is to whoever wants to know: so they can go on from there later. */

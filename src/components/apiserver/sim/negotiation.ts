@@ -39,6 +39,11 @@ export function negotiate(flight: InFlight): Status | null {
     );
   const type = contentTypeOf(flight);
   if (info.verb === 'patch') {
+    // Only Go types say how their lists are merged.
+    if (flight.kind?.custom && type.includes('strategic'))
+      return unsupportedType(
+        `the body of the request was in an unknown format - accepted media types include: ${[...MERGE_TYPES.slice(0, 2), APPLY].join(', ')}`,
+      );
     if (type === APPLY)
       return unsupportedType(
         'server-side apply is not part of this simulation; apply on the client side (kubectl apply without --server-side)',

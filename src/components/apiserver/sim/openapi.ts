@@ -1,6 +1,5 @@
 import { sha256Hex } from '../../../kernel/sha256';
 import fields from '../fields.json' with { type: 'json' };
-import { KINDS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import type { Reply } from '../types';
 import { groupOf } from './status';
@@ -19,18 +18,18 @@ interface Document {
 }
 
 /** The answer to a path under `/openapi/v3`; null = nothing is served there. */
-export function describeObjects(path: string): Reply | null {
-  const served = [...new Set(KINDS.map(({ apiVersion }) => apiVersion))];
+export function describeObjects(kinds: readonly Kind[], path: string): Reply | null {
+  const served = [...new Set(kinds.map(({ apiVersion }) => apiVersion))];
   if (path === '/openapi/v3') {
     const paths = served.map((apiVersion) => {
       const root = rootOf(apiVersion);
-      const hash = sha256Hex(JSON.stringify(documentOf(apiVersion))).toUpperCase();
+      const { hash } = documentOf(kinds, apiVersion);
       return [root, { serverRelativeURL: `/openapi/v3/${root}?hash=${hash}` }] as const;
     });
     return { code: 200, body: { paths: Object.fromEntries(paths) } };
   }
   const found = served.find((apiVersion) => path === `/openapi/v3/${rootOf(apiVersion)}`);
-  return found === undefined ? null : { code: 200, body: documentOf(found) };
+  return found === undefined ? null : { code: 200, body: documentOf(kinds, found).document };
 }
 
 /** `api/v1`, `apis/apps/v1`. */
@@ -38,24 +37,33 @@ function rootOf(apiVersion: string): string {
   return groupOf(apiVersion) === '' ? `api/${apiVersion}` : `apis/${apiVersion}`;
 }
 
-const documents = new Map<string, Document>();
+/** By its first kind: a definition that has changed gives other kinds. */
+const documents = new WeakMap<Kind, { kinds: readonly Kind[]; document: Document; hash: string }>();
 
-function documentOf(apiVersion: string): Document {
-  let document = documents.get(apiVersion);
-  if (document === undefined) {
-    document = newDocument(apiVersion);
-    documents.set(apiVersion, document);
-  }
-  return document;
+function documentOf(all: readonly Kind[], apiVersion: string) {
+  const kinds = all.filter((one) => one.apiVersion === apiVersion);
+  const first = kinds[0] as Kind; // the version is served
+  const known = documents.get(first);
+  if (known?.kinds.length === kinds.length && known.kinds.every((one, i) => one === kinds[i]))
+    return known;
+  const document = newDocument(kinds);
+  const made = { kinds, document, hash: sha256Hex(JSON.stringify(document)).toUpperCase() };
+  documents.set(first, made);
+  return made;
 }
 
-function newDocument(apiVersion: string): Document {
-  const kinds = KINDS.filter((one) => one.apiVersion === apiVersion);
-  const schemas: Record<string, object> = {};
-  for (const { kind } of kinds) addSchema(schemas, kind);
+function newDocument(kinds: readonly Kind[]): Document {
+  const schemas: Record<string, { readonly properties?: object; readonly [GVK]?: object }> = {};
   for (const kind of kinds) {
-    const own = schemas[qualifiedName(kind.kind)];
-    schemas[qualifiedName(kind.kind)] = { ...own, [GVK]: [gvkOf(kind)] };
+    const { type, custom } = kind;
+    const gvk = gvkOf(kind);
+    addSchema(schemas, type);
+    const own = schemas[qualifiedName(type)];
+    const name = custom
+      ? [...gvk.group.split('.').reverse(), gvk.version, gvk.kind].join('.')
+      : qualifiedName(type);
+    const properties = { ...custom?.schema.properties, ...own?.properties };
+    schemas[name] = { ...own, ...custom?.schema, properties, [GVK]: [gvk] };
   }
   return {
     openapi: '3.0.0',
@@ -149,7 +157,12 @@ const SCALARS: Readonly<Record<string, object>> = {
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 /** Packages of Go by what their types are called; the core group has the rest. */
 const PACKAGES: readonly (readonly [RegExp, string])[] = [
-  [/^(Deployment|ReplicaSet|RollingUpdateDeployment)/, 'io.k8s.api.apps.v1'],
+  [
+    /^(Deployment|(Replica|Stateful|Daemon)Set|RollingUpdate|ControllerRevision)/,
+    'io.k8s.api.apps.v1',
+  ],
+  [/^((Cron)?Job|PodFailurePolicy|SuccessPolicy)/, 'io.k8s.api.batch.v1'],
+  [/^((HTTP)?Ingress|NetworkPolicy|IPBlock)/, 'io.k8s.api.networking.v1'],
   [/^Lease/, 'io.k8s.api.coordination.v1'],
   [/^(Time|MicroTime|Condition|DeleteOptions|Preconditions|OwnerReference)$/, META],
   [/^(ObjectMeta|ManagedFieldsEntry|LabelSelector|LabelSelectorRequirement)$/, META],

@@ -4,12 +4,13 @@ import { note, wake } from '../../../kube/daemon';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
-import { kindAt } from '../kinds';
+import { kindAt, VERSIONS } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
 import { authenticate } from './access/authentication';
 import { impersonate } from './access/authorization';
 import { admit } from './admission/chain';
 import { cors } from './cors';
+import { customKindAt, customKinds } from './definitions';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn } from './etcd';
@@ -18,7 +19,15 @@ import { describeObjects } from './openapi';
 import { page, read, registryKey } from './reading';
 import { nextStage, type StageEvent } from './requestChart';
 import { infoOf } from './requestInfo';
-import { NO_METHOD, NO_RESOURCE, refusal, refuse, timeout, unknownError } from './status';
+import {
+  forbidden,
+  NO_METHOD,
+  NO_RESOURCE,
+  refusal,
+  refuse,
+  timeout,
+  unknownError,
+} from './status';
 import { tableOf, wantsTable } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
@@ -173,11 +182,16 @@ export function resumeWaiting(turn: ServerTurn, id: string, heard?: Reply): bool
 
 /** In the form that the client has asked for. */
 function presented(turn: ServerTurn, { kind, info, request }: InFlight, reply: Reply): Reply {
-  if (kind === null || reply.code >= 400 || !wantsTable(request.headers?.accept)) return reply;
+  if (kind === null || reply.code >= 400) return reply;
+  const { shown, custom } = kind;
+  const isTable = wantsTable(request.headers?.accept);
+  if (!isTable && shown === null) return reply;
   // Whatever else is answered to a resource's path is a Status.
-  const body = reply.body as KubeObject | KubeList;
-  if (body.kind !== kind.kind && body.kind !== `${kind.kind}List`) return reply;
-  return { ...reply, body: tableOf(turn, kind, info, body) };
+  const body = reply.body as KubeObject & KubeList;
+  const isList = body.kind === (custom?.listKind ?? `${kind.kind}List`);
+  if (body.kind !== kind.kind && !isList) return reply;
+  if (isTable || shown === null) return { ...reply, body: tableOf(turn, kind, info, body) };
+  return { ...reply, body: isList ? { ...body, items: body.items.map(shown) } : shown(body) };
 }
 
 /** etcd has answered what a request needed. */
@@ -260,7 +274,7 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
   const { info } = flight;
   if (!info.isResource) return { event: 'ANSWERED', reply: answerPath(turn, flight) };
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
-  const kind = kindAt(apiVersion, info.resource);
+  const kind = kindAt(apiVersion, info.resource) ?? customKindAt(turn, info, flight.request);
   const { subresource, verb, namespace, name } = info;
   const isServed =
     kind !== null &&
@@ -278,16 +292,23 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
     : subresource === ''
       ? verb !== 'create'
       : isCreated === (verb === 'create') && verb !== 'delete';
-  return isKnown ? { event: 'PASSED', flight: { ...flight, kind } } : refuse(NO_METHOD);
+  if (!isKnown) return refuse(NO_METHOD);
+  if (verb === 'create' && kind.custom?.isEnding)
+    return refuse(
+      forbidden(kind, name, 'create not allowed while custom resource definition is terminating'),
+    );
+  const warnings = kind.deprecation ? [...flight.warnings, kind.deprecation] : flight.warnings;
+  return { event: 'PASSED', flight: { ...flight, kind, warnings } };
 }
 
 /** Paths that name no resource (pkg/server/mux: what nobody serves is told in plain text). */
-function answerPath({ state }: ServerTurn, { info, request }: InFlight): Reply {
+function answerPath(turn: ServerTurn, { info, request }: InFlight): Reply {
   if (HEALTH.has(info.path)) return { code: 200, body: 'ok' };
   const accept = request.headers?.accept ?? '';
+  const kinds = [...VERSIONS, ...customKinds(turn)];
   return (
-    describeServer(info.path, accept, state.release) ??
-    describeObjects(info.path) ?? { code: 404, body: '404 page not found\n' }
+    describeServer(kinds, info.path, accept, turn.state.release) ??
+    describeObjects(kinds, info.path) ?? { code: 404, body: '404 page not found\n' }
   );
 }
 

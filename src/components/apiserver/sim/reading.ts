@@ -60,7 +60,7 @@ const EMPTY = { metadata: { name: '' }, spec: {}, status: {} } as unknown as Kub
 
 /** Kinds with fields of their own say it shorter (pkg/apis/core/v1/conversion.go). */
 function fieldError(kind: Kind, field: string): string {
-  return Object.keys(kind.fields(EMPTY)).length > 0
+  return kind.custom || Object.keys(kind.fields(EMPTY)).length > 0
     ? `field label not supported: ${field}`
     : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
 }
@@ -78,7 +78,7 @@ function readOne(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   }
   const found = isFromCache ? (cache.objects.get(key) ?? null) : flight.existing;
   if (found === null) return refuse(notFound(kind, name));
-  const body = subresource === 'scale' ? scaleOf(found) : found;
+  const body = subresource === 'scale' ? scaleOf(found, kind) : found;
   return { event: 'ANSWERED', reply: { code: 200, body } };
 }
 
@@ -158,7 +158,7 @@ interface Page {
 }
 
 function listOf(
-  { apiVersion, kind, isNamespaced }: Kind,
+  { apiVersion, kind, isNamespaced, custom }: Kind,
   { query }: RequestInfo,
   items: readonly KubeObject[],
   { count, revision }: Page,
@@ -171,7 +171,7 @@ function listOf(
   const next = isCut && last !== undefined;
   return {
     apiVersion,
-    kind: `${kind}List`,
+    kind: custom?.listKind ?? `${kind}List`,
     metadata: {
       resourceVersion: String(revision),
       ...(next && { continue: tokenFor(revision, keyWithin(last, isNamespaced)) }),

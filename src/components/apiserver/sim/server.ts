@@ -6,10 +6,10 @@ import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
-import { kindOfKey } from '../kinds';
 import type { ApiServerState, EtcdCall } from '../types';
 import { changed, type FlagChanges } from '../verbs';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
+import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
   answeredCall,
   closeStream,
@@ -111,8 +111,13 @@ const living = processOf<ApiServerState>({
 /** It is ready (/readyz): whoever came before is served now. */
 function letIn(turn: ServerTurn): void {
   turn.state = { ...turn.state, isServing: true };
+  tendDefinitions(turn);
   for (const flight of turn.state.inFlight)
     if (flight.stage === 'authentication') advance(turn, flight);
+}
+
+function tendDefinitions(turn: ServerTurn): void {
+  if (turn.state.isServing) for (const request of definitionRequests(turn)) receive(turn, request);
 }
 
 function hear(turn: ServerTurn): void {
@@ -142,7 +147,11 @@ function hear(turn: ServerTurn): void {
     case 'WATCH_OVER':
       closeWatchers(turn, ({ id }) => id === (body as WatchOver).id, true);
       return;
+    case 'ESTABLISH':
+      tendDefinitions(turn);
+      return;
     case 'TEND':
+      tendDefinitions(turn);
       sendBookmarks(turn);
       turn.state = { ...turn.state, founded: 0, stocking: 0 };
       wake(turn, 'tend', TENDING, { type: 'TEND' });
@@ -232,7 +241,9 @@ function hearStream(turn: ServerTurn, said: WatchResponseBody): void {
     forgetCache(turn);
     return;
   }
-  tellWatchers(turn, hearCache(turn, said), kindOfKey);
+  const changes = hearCache(turn, said);
+  tellWatchers(turn, changes, (key) => anyKindOfKey(turn, key));
+  if (noticeDefinitions(turn, changes)) tendDefinitions(turn);
   resumeReaders(turn);
 }
 

@@ -6,16 +6,17 @@ import type {
   LabelSelector,
   Labels,
   Pod,
-  ReplicaSet,
   Status,
 } from '../../../kube/types';
 import { atLeastZero } from '../kinds/causes';
 import { labelsText, selectorText } from '../kinds/columns';
+import { valueAt } from '../kinds/definitionKind';
 import type { Kind } from '../kinds/kind';
 import { fieldOf, withField } from '../kinds/kind';
 import type { InFlight } from '../types';
 import { decodeAs } from './decoding';
 import type { ServerTurn } from './etcd';
+import { mergePatched } from './patching';
 import { conflict, invalid, unknownError } from './status';
 
 /** Endpoints beside an object: each writes only its part of it. */
@@ -28,9 +29,18 @@ interface Scale extends KubeObject {
 
 export const SCALE = { apiVersion: 'autoscaling/v1', kind: 'Scale' } as const;
 
+const WORKLOAD = {
+  specReplicasPath: '.spec.replicas',
+  statusReplicasPath: '.status.replicas',
+  labelSelectorPath: '.spec.selector',
+};
+
 /** A workload as its scale endpoint shows it. */
-export function scaleOf(object: KubeObject): Scale {
-  const { metadata, spec, status } = object as ReplicaSet;
+export function scaleOf(object: KubeObject, kind: Kind | null): Scale {
+  const { metadata } = object;
+  const { specReplicasPath, statusReplicasPath, labelSelectorPath } =
+    kind?.custom?.scale ?? WORKLOAD;
+  const selector = labelSelectorPath && valueAt(object, labelSelectorPath);
   const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
   return {
     ...SCALE,
@@ -41,8 +51,13 @@ export function scaleOf(object: KubeObject): Scale {
       resourceVersion,
       creationTimestamp,
     },
-    spec: { replicas: spec.replicas },
-    status: { replicas: status?.replicas ?? 0, selector: written(object, spec.selector) },
+    spec: { replicas: Number(valueAt(object, specReplicasPath)) || 0 },
+    status: {
+      replicas: Number(valueAt(object, statusReplicasPath)) || 0,
+      ...(Boolean(selector) && {
+        selector: kind?.custom ? String(selector) : written(object, selector as LabelSelector),
+      }),
+    },
   };
 }
 
@@ -52,25 +67,32 @@ function written({ kind }: KubeObject, selector: LabelSelector): string {
 }
 
 /** What a Scale asks of its workload (registry/apps/deployment/storage, scaleUpdatedObjectInfo). */
-export function scaled(wanted: KubeObject, before: KubeObject): KubeObject | Status {
+export function scaled(
+  wanted: KubeObject,
+  before: KubeObject,
+  { custom }: Kind,
+): KubeObject | Status {
   const { spec = {}, metadata } = decodeAs('Scale', wanted).value as Partial<Scale>;
   const { replicas = 0 } = spec;
   const causes = atLeastZero('spec.replicas', replicas);
   if (causes.length > 0) return invalid(SCALE, before.metadata.name, causes);
   const { resourceVersion = '' } = metadata ?? {};
+  const path = (custom?.scale ?? WORKLOAD).specReplicasPath.split('.').slice(1);
+  const patch = path.reduceRight<unknown>((inner, name) => ({ [name]: inner }), replicas);
   return {
-    ...withField(before, 'spec', { ...(before as ReplicaSet).spec, replicas }),
+    ...(mergePatched(before, patch) as KubeObject),
     metadata: { ...before.metadata, resourceVersion },
   };
 }
 
 /** Nothing but the status, and what of the metadata its writers need. */
 export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): KubeObject {
+  if (kind.custom) return withField(before, 'status', fieldOf(wanted, 'status'));
   const { labels, ownerReferences } = before.metadata;
   const { labels: _, ownerReferences: __, ...metadata } = wanted.metadata;
   // Old kubelets corrupt owners; a controller never means to change labels (deployment/strategy.go, pod/strategy.go).
   const kept =
-    kind.kind === 'Node'
+    kind.type === 'Node'
       ? wanted.metadata
       : {
           ...metadata,
@@ -96,7 +118,7 @@ export function withPhaseTime(
   object: KubeObject,
   before: KubeObject,
 ): KubeObject {
-  if (object.kind !== 'PersistentVolume') return object;
+  if (object.kind !== 'PersistentVolume' || object.apiVersion !== 'v1') return object;
   const [{ status = {} }, { status: old = {} }] = [
     object as PersistentVolume,
     before as PersistentVolume,

@@ -30,7 +30,7 @@ export interface Table {
     readonly priority: 0 | 1;
   }[];
   readonly rows: readonly {
-    readonly cells: readonly (string | number | boolean)[];
+    readonly cells: readonly (string | number | boolean | null)[];
     readonly object?: object;
   }[];
 }
@@ -43,11 +43,13 @@ export function tableOf(
   body: KubeObject | KubeList,
 ): Table {
   const since = agesAt(turn);
-  const items = 'items' in body ? body.items : [body];
+  // A custom object may have `items` of its own.
+  const isList = body.kind !== kind.kind;
+  const items = isList ? (body as KubeList).items : [body as KubeObject];
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
-    metadata: 'items' in body ? body.metadata : { resourceVersion: body.metadata.resourceVersion },
+    metadata: isList ? body.metadata : { resourceVersion: body.metadata.resourceVersion },
     columnDefinitions: kind.columns.map(({ name, isWide, type }) => ({
       name,
       type: type ?? 'string',

@@ -8,7 +8,7 @@ import { metadataCauses } from '../kinds/metadataRules';
 import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
-import { decodeAs } from './decoding';
+import { decodeKind } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
@@ -37,7 +37,7 @@ const PASSED: Verdict = { event: 'PASSED' };
 const WAITS: Verdict = { event: 'WAITS' };
 
 function isStatus(value: KubeObject | Status | null): value is Status {
-  return value?.kind === 'Status';
+  return value?.kind === 'Status' && value.apiVersion === 'v1';
 }
 
 /** The body as an object of its version. */
@@ -102,8 +102,9 @@ interface Typed {
 }
 
 /** Takes what its type knows; what it does not know is refused, warned of or ignored, as the client wants it. */
-function typed({ info, warnings }: InFlight, { apiVersion, kind }: Expected, body: unknown): Typed {
-  const { value, unknown, error } = decodeAs(kind, body);
+function typed({ info, warnings }: InFlight, expected: Expected, body: unknown): Typed {
+  const { apiVersion, kind } = expected;
+  const { value, unknown, error } = decodeKind(expected, body);
   const version = apiVersion.replace(/^.*\//, '');
   const refused = (why: string): Typed => ({
     object: badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`),
@@ -345,7 +346,7 @@ function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject
   const { info, sent } = flight;
   const isScale = info.subresource === 'scale';
   const isBinding = info.subresource === 'binding';
-  const shown = isScale ? scaleOf(before) : before;
+  const shown = isScale ? scaleOf(before, kind) : (kind.shown?.(before) ?? before);
   const { object, warnings } =
     info.verb === 'patch'
       ? patched(flight, isScale ? SCALE : kind, shown)
@@ -356,7 +357,7 @@ function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject
   const asked = admitted(turn, { ...flight, warnings }, object, isBinding ? null : shown);
   if ('event' in asked) return asked;
   if (isBinding) return { ...asked, object: bound(turn, flight, before as Pod) };
-  return isScale ? { ...asked, object: scaled(asked.object, before) } : asked;
+  return isScale ? { ...asked, object: scaled(asked.object, before, kind) } : asked;
 }
 
 function patched(flight: InFlight, expected: Expected, before: KubeObject): Typed {
@@ -394,7 +395,8 @@ function patched(flight: InFlight, expected: Expected, before: KubeObject): Type
 export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
   const { object, existing, info, kind: found } = flight;
   const kind = found as Kind; // routing has found it
-  if (object === null || info.verb === 'delete' || info.subresource === 'status') return PASSED;
+  if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
+    return PASSED;
   const causes: Causes = [
     ...metadataCauses(object, existing, kind.name),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
@@ -415,7 +417,7 @@ export function store(turn: ServerTurn, flight: InFlight): Verdict {
   if (!isNew && object !== null && isSameJson(object, existing) && !isOver(object))
     return { event: 'ANSWERED', reply: { code: 200, body: answerOf(flight, existing) } };
   if (isDryRun(flight)) return { event: 'ANSWERED', reply: told(flight, object ?? existing) };
-  const lease = kind.kind === 'Event' && object !== null ? leaseFor(turn) : 0;
+  const lease = kind.type === 'Event' && object !== null ? leaseFor(turn) : 0;
   if (lease === null) return WAITS;
   const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
   const key = registryKey(kind, namespace, name ?? '');
@@ -448,8 +450,8 @@ function told(flight: InFlight, object: KubeObject | null): Reply {
   return { code: isNew ? 201 : 200, body: answerOf(flight, stored) };
 }
 
-function answerOf({ info }: InFlight, object: KubeObject): KubeObject {
-  if (info.subresource === 'scale') return scaleOf(object);
+function answerOf({ info, kind }: InFlight, object: KubeObject): KubeObject {
+  if (info.subresource === 'scale') return scaleOf(object, kind);
   const { resourceVersion, ...metadata } = object.metadata;
   // What was only tried has no version, and Go writes no empty text.
   return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;

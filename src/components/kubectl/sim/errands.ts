@@ -3,8 +3,8 @@ import type { Micros } from '../../../kernel/types';
 import { pathOf } from '../../../kube/api';
 import type { Ask } from '../../../kube/client/apiClient';
 import type { KubeList, KubeObject, Node } from '../../../kube/types';
-import { KINDS } from '../../apiserver/kinds';
-import type { Kind } from '../../apiserver/kinds/kind';
+import { KINDS, VERSIONS } from '../../apiserver/kinds';
+import { kind as described, type Kind } from '../../apiserver/kinds/kind';
 import { isFields } from '../../apiserver/sim/patching';
 import { groupOf } from '../../apiserver/sim/status';
 import type { Heard, Manifest, Named, Order } from '../types';
@@ -25,6 +25,8 @@ export type Wish =
 
 /** Where an errand prints. */
 export interface Terminal {
+  /** What the command's errands before this one have printed. */
+  readonly printed: readonly string[];
   print(line: string): void;
   fail(fault: Fault): void;
 }
@@ -70,7 +72,7 @@ const RETRIES = 5;
 const BACK_OFF = 1_000_000;
 
 function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
-  const kind = kindOfManifest(terminal, manifest, file);
+  const kind = yield* kindOfManifest(terminal, manifest, file);
   if (kind === null) return;
   const object = withNamespace(manifest, kind);
   const { name = '', namespace, generateName = '' } = object.metadata;
@@ -109,7 +111,7 @@ function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
       `Warning: resource ${kind.resource}/${name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
     );
   for (let tries = 0; ; tries += 1) {
-    const patch = applyPatch(seen.body as KubeObject, wanted);
+    const patch = applyPatch(kind, seen.body as KubeObject, wanted);
     if (Object.keys(patch).length === 0) {
       terminal.print(`${nameOf(kind, name)} unchanged`);
       return;
@@ -117,7 +119,7 @@ function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
     const done = yield* ask({
       method: 'PATCH',
       path: `${path}?${MANAGER}`,
-      headers: STRATEGIC,
+      headers: kind.type === '' ? { 'content-type': 'application/merge-patch+json' } : STRATEGIC,
       body: patch,
     });
     if (done.code !== 409 || tries >= RETRIES) {
@@ -137,7 +139,11 @@ function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
 const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
 
 /** null = it is told that this cannot be applied. */
-function kindOfManifest(terminal: Terminal, manifest: Manifest, file: string): Kind | null {
+function* kindOfManifest(
+  terminal: Terminal,
+  manifest: Manifest,
+  file: string,
+): Generator<Wish, Kind | null, Heard> {
   const { apiVersion, kind, metadata } = manifest;
   const unset = Object.entries({ apiVersion, kind }).flatMap(([field, value]) =>
     typeof value === 'string' && value !== '' ? [] : `${field} not set`,
@@ -151,7 +157,10 @@ function kindOfManifest(terminal: Terminal, manifest: Manifest, file: string): K
     );
     return null;
   }
-  const found = KINDS.find((one) => one.kind === kind && one.apiVersion === apiVersion);
+  const found = yield* discovered(
+    terminal,
+    (one) => one.kind === kind && one.apiVersion === apiVersion,
+  );
   if (found !== undefined) return found;
   const { name = '', namespace = '' } = isFields(metadata) ? metadata : {};
   terminal.fail(
@@ -160,6 +169,61 @@ function kindOfManifest(terminal: Terminal, manifest: Manifest, file: string): K
     ),
   );
   return null;
+}
+
+interface Discovery {
+  readonly items?: readonly {
+    readonly versions: readonly {
+      readonly resources?: readonly {
+        readonly resource: string;
+        readonly singularResource: string;
+        readonly shortNames?: readonly string[];
+        readonly scope: string;
+        readonly responseKind: Readonly<Record<'group' | 'version' | 'kind', string>>;
+      }[];
+    }[];
+  }[];
+}
+
+/** Built-in kinds are in its cache; for others it asks. These have no type by which lists could be merged. */
+function* discovered(
+  { printed }: Terminal,
+  isMeant: (kind: Kind) => boolean,
+): Generator<Wish, Kind | undefined, Heard> {
+  const known = VERSIONS.find(isMeant);
+  if (known !== undefined) return known;
+  const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+  const { body } = yield* ask({ method: 'GET', path: '/apis', headers: { accept } });
+  return (
+    (body as Discovery | null)?.items
+      ?.flatMap(({ versions }) => versions.flatMap(({ resources }) => resources ?? []))
+      // The real one maps a whole file before it applies any of it: what it has defined itself comes too late.
+      .filter(
+        ({ resource, responseKind }) =>
+          !printed.some((line) =>
+            line.includes(`apiextensions.k8s.io/${resource}.${responseKind.group} created`),
+          ),
+      )
+      .map(
+        ({
+          resource,
+          singularResource: singular,
+          shortNames = [],
+          scope,
+          responseKind: { group, version, kind },
+        }) =>
+          described({
+            apiVersion: `${group}/${version}`,
+            kind,
+            type: '',
+            resource,
+            singular,
+            shortNames,
+            isNamespaced: scope === 'Namespaced',
+          }),
+      )
+      .find(isMeant)
+  );
 }
 
 function withNamespace(manifest: Manifest, { isNamespaced }: Kind): KubeObject {
@@ -194,9 +258,9 @@ function lastAppliedOf({ metadata }: KubeObject): Fields | null {
 }
 
 /** What `apply` changes of a live object so that it is as the file says; `{}` = nothing. */
-function applyPatch(live: KubeObject, wanted: KubeObject): Fields {
+function applyPatch({ type }: Kind, live: KubeObject, wanted: KubeObject): Fields {
   return patchFor(
-    live.kind,
+    type,
     lastAppliedOf(live) ?? {},
     wanted as unknown as Fields,
     live as unknown as Fields,
@@ -206,7 +270,9 @@ function applyPatch(live: KubeObject, wanted: KubeObject): Fields {
 /** The same for a file as it is written; for an object of a kind that is known. */
 export function patchOfFile(live: KubeObject, file: Manifest): Fields {
   const kind = KINDS.find((one) => one.kind === live.kind && one.apiVersion === live.apiVersion);
-  return kind === undefined ? {} : applyPatch(live, withLastApplied(withNamespace(file, kind)));
+  return kind === undefined
+    ? {}
+    : applyPatch(kind, live, withLastApplied(withNamespace(file, kind)));
 }
 
 type Removal = Extract<Order, { verb: 'delete' }>;
@@ -268,7 +334,7 @@ interface Chosen {
 
 /** The objects that a command names; a selector is asked for first. null = there are none, and that is told. */
 function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | null, Heard> {
-  const kind = kindOfType(terminal, named.type);
+  const kind = yield* kindOfType(terminal, named.type);
   if (kind === null) return null;
   const namespace = kind.isNamespaced ? named.namespace : undefined;
   if (named.name !== '') return { kind, namespace, names: [named.name] };
@@ -286,9 +352,10 @@ function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | nul
 }
 
 /** By any of its names; `deployments.apps` says the group as well. */
-function kindOfType(terminal: Terminal, written: string): Kind | null {
+function* kindOfType(terminal: Terminal, written: string): Generator<Wish, Kind | null, Heard> {
   const [type = '', ...group] = written.toLowerCase().split('.');
-  const found = KINDS.find(
+  const found = yield* discovered(
+    terminal,
     (kind) =>
       [kind.resource, kind.singular, ...kind.shortNames].includes(type) &&
       [groupOf(kind.apiVersion), ''].includes(group.join('.')),

@@ -139,6 +139,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
     const complaints: Complaint[] = [];
     const { errand: position } = command;
     const terminal: Terminal = {
+      printed: command.printed,
       print: (line) => lines.push(line),
       fail: (fault) => complaints.push({ ...fault, errand: position }),
     };

@@ -144,7 +144,20 @@ const WORKLOADS = [
   'Job',
   'CronJob',
 ];
-const UNASKED = ['ConfigMap', 'Event', 'Lease', 'Deployment'];
+/** What scheduling reads. All else that is pasted, such as a Secret, is dropped. */
+const ASKED = [
+  'Namespace',
+  'Node',
+  'PersistentVolumeClaim',
+  'PersistentVolume',
+  'Pod',
+  'Service',
+  'ReplicaSet',
+  'PodDisruptionBudget',
+  'CSINode',
+  'StorageClass',
+  'PriorityClass',
+];
 
 /** Returns what is wrong with it. `listed`: the API's own lists name the kind once for all items. */
 function take(pile: Pile, value: unknown, listed: string, depth = 0): string[] {
@@ -166,7 +179,7 @@ function take(pile: Pile, value: unknown, listed: string, depth = 0): string[] {
   const { managedFields: _, ...metadata } = fieldsOf(given.metadata);
   const name = metadata.name ?? metadata.generateName;
   const isWorkload = WORKLOADS.includes(kind) && metadata.ownerReferences === undefined;
-  const isAsked = KINDS.some((one) => one.kind === kind) && !UNASKED.includes(kind);
+  const isAsked = ASKED.includes(kind);
   if (!isWorkload && !isAsked) return [];
   if (typeof name !== 'string' || name === '') return [`${kind}: metadata.name is missing`];
   const whole = { ...given, metadata: { ...metadata, name } };

@@ -48,7 +48,10 @@ export function shownOf({ info, sent, object, existing }: InFlight): Shown {
   if (subresource === 'binding' || subresource === 'eviction')
     return { object: sent, before: null };
   if (subresource === 'scale')
-    return { object: object && scaleOf(object), before: existing && scaleOf(existing) };
+    return {
+      object: object && scaleOf(object, flight.kind),
+      before: existing && scaleOf(existing, flight.kind),
+    };
   return { object: verb === 'delete' ? null : object, before: existing };
 }
 
