@@ -43,14 +43,14 @@ export function admit(turn: ServerTurn, from: InFlight): Verdict {
 }
 
 /** Plugins see what an endpoint takes, which is not always what it stores. */
-export function shownOf({ info, sent, object, existing }: InFlight): Shown {
+export function shownOf({ kind, info, sent, object, existing }: InFlight): Shown {
   const { verb, subresource } = info;
   if (subresource === 'binding' || subresource === 'eviction')
     return { object: sent, before: null };
   if (subresource === 'scale')
     return {
-      object: object && scaleOf(object, flight.kind),
-      before: existing && scaleOf(existing, flight.kind),
+      object: object && scaleOf(object, kind),
+      before: existing && scaleOf(existing, kind),
     };
   return { object: verb === 'delete' ? null : object, before: existing };
 }
