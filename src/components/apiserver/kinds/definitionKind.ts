@@ -210,7 +210,7 @@ function partCauses(versions: readonly Version[]): Causes {
         ? schemaCauses(schema.openAPIV3Schema, `${at}.openAPIV3Schema`)
         : FINE,
     ),
-    ...part('subresources', ({ scale } = {}, at) =>
+    ...part<'subresources'>('subresources', ({ scale } = {}, at) =>
       (['spec', 'status'] as const).flatMap((under) =>
         scale
           ? pathCauses(
