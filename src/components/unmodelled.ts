@@ -82,18 +82,6 @@ const GAPS: readonly Gap[] = [
     ],
   },
   {
-    at: /^Pod\.spec\.serviceAccount(Name)?$/,
-    unless: (name) => name === 'default',
-    en: (name) => [
-      `ServiceAccounts are not modelled yet, so "${name}" is taken to exist`,
-      'a real API server refuses the pod without it',
-    ],
-    ko: (name) => [
-      `ServiceAccount는 아직 모델에 없어서 "${name}"도 있는 것으로 쳐요`,
-      '실제 API 서버는 이것이 없으면 파드를 거절해요',
-    ],
-  },
-  {
     at: IMAGE,
     unless: (image, kube, container) =>
       !/^(postgres|mysql)$/.test(repositoryOf(image)) ||
@@ -198,18 +186,6 @@ const GAPS: readonly Gap[] = [
     ko: (seconds) => [
       'activeDeadlineSeconds는 아직 모델에 없어서 파드가 계속 돌아요',
       `실제 kubelet은 ${seconds}초 뒤에 끝내요`,
-    ],
-  },
-  {
-    at: /^Namespace\.metadata\.labels\.pod-security\.kubernetes\.io\/(enforce|warn|audit)$/,
-    unless: (level) => level === 'privileged',
-    en: (level) => [
-      'Pod Security admission is not modelled yet, so every pod passes',
-      `a real API server checks them against "${level}"`,
-    ],
-    ko: (level) => [
-      'Pod Security 어드미션은 아직 모델에 없어서 모든 파드가 통과해요',
-      `실제 API 서버는 "${level}" 기준으로 검사해요`,
     ],
   },
   {

@@ -138,3 +138,12 @@ function readValues(
     else values[values.length - 1] = token;
   }
 }
+
+const RESERVED = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
+const OF_KUBELETS =
+  /^([^/]*\.)?(kubelet|node)\.kubernetes\.io\/|^(kubernetes\.io\/(hostname|os|arch)|beta\.kubernetes\.io\/(os|arch|instance-type)|(topology|failure-domain\.beta)\.kubernetes\.io\/(zone|region))$/;
+
+/** Whether a kubelet may give its own node this label; a role it may not (k8s.io/kubelet, IsKubeletLabel). */
+export function isOpenToKubelets(key: string): boolean {
+  return !RESERVED.test(key) || OF_KUBELETS.test(key);
+}

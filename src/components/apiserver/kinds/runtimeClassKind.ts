@@ -5,7 +5,7 @@ import { typedKind } from './kind';
 import { dnsLabel, judged, labelCauses } from './metadataRules';
 import { resourceCauses, tolerationCauses } from './podRules';
 
-interface RuntimeClass extends KubeObject {
+export interface RuntimeClass extends KubeObject {
   readonly handler: string;
   readonly overhead?: { readonly podFixed?: ResourceList };
   readonly scheduling?: Pick<PodSpec, 'nodeSelector' | 'tolerations'>;

@@ -4,6 +4,7 @@ import { pathOf } from '../../../kube/api';
 import { type Answer, call } from '../../../kube/client/apiClient';
 import { cachedOne } from '../../../kube/client/informer';
 import { wake } from '../../../kube/daemon';
+import { isOpenToKubelets } from '../../../kube/labelSelectors';
 import { versionOf } from '../../../kube/release';
 import { microTime, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition } from '../../../kube/types';
@@ -106,6 +107,10 @@ function set(turn: KubeletTurn, change: Partial<NodeKeeping>): void {
   turn.state = { ...turn.state, node: { ...turn.state.node, ...change } };
 }
 
+const INSTALLER = {
+  certificate: { commonName: 'kubernetes-super-admin', organizations: ['system:masters'] },
+};
+
 function register(turn: KubeletTurn): void {
   const { spec } = turn.state;
   const { name, taints } = spec;
@@ -127,7 +132,9 @@ function register(turn: KubeletTurn): void {
     spec: taints.length === 0 ? {} : { taints },
     status: statusOf(turn, null),
   };
-  call(turn, { method: 'POST', path: pathOf(NODES), body }, { type: 'NODE_REGISTERED' });
+  // No kubelet can give itself a role: such a Node is made in the name of whoever has set up the machine.
+  const signed = Object.keys(spec.labels).every(isOpenToKubelets) ? {} : { credentials: INSTALLER };
+  call(turn, { method: 'POST', path: pathOf(NODES), body, ...signed }, { type: 'NODE_REGISTERED' });
 }
 
 const HEALTHY = [

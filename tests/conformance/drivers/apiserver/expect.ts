@@ -15,6 +15,7 @@ export interface Expected {
   readonly object?: object;
   readonly absent?: readonly string[];
   readonly warning?: string;
+  readonly warnings?: readonly string[];
   readonly itemNames?: readonly string[];
   readonly remainingItemCount?: number;
   readonly continueSet?: boolean;
@@ -80,6 +81,7 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
     ['object', heard.body],
     ['absent', heard.body, expect.absent?.every((path) => !has(heard.body, path.split('.')))],
     ['warning', heard.warnings, heard.warnings?.includes(expect.warning ?? '')],
+    ['warnings', heard.warnings ?? []],
     ['itemNames', list?.items?.map(({ metadata }) => metadata.name)],
     ['remainingItemCount', list?.metadata?.remainingItemCount],
     ['continueSet', (list?.metadata?.continue ?? '') !== ''],

@@ -38,6 +38,7 @@ const TOPICS = new Set([
   'defaulting',
   'eviction',
   'list',
+  'pod-security',
   'validation',
 ]);
 
@@ -51,7 +52,7 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   // The files follow the README's format.
   const { objects = [], steps, server, ...only } = testCase as unknown as ApiCase;
   const cluster = bareCluster(server?.flags ?? {});
-  for (const object of objects) if (object.kind !== 'ServiceAccount') put(cluster, object);
+  for (const object of objects) put(cluster, object);
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
     const path = request.path.replace('$continue', encodeURIComponent(token));
@@ -145,22 +146,8 @@ function bareCluster(flags: object): KubeCluster {
 
 /** What a case needs that is not modelled; '' = nothing. */
 function lacks(testCase: Record<string, unknown>): string {
-  const {
-    name,
-    server,
-    user,
-    objects = [],
-    request,
-    steps,
-  } = testCase as unknown as ApiCase & {
-    readonly name: string;
-  };
-  const flags = server?.flags ?? {};
-  if (flags['disable-admission-plugins'] !== undefined) return 'flags';
-  if (name.startsWith('serviceaccount')) return 'ServiceAccount';
-  if (user !== undefined) return 'authorization';
-  for (const { kind } of objects)
-    if (kind !== 'ServiceAccount' && !KINDS.some((one) => one.kind === kind)) return kind;
+  const { objects = [], request, steps } = testCase as unknown as ApiCase;
+  for (const { kind } of objects) if (!KINDS.some((one) => one.kind === kind)) return kind;
   for (const one of steps?.map((step) => step.request) ?? [request]) {
     const missing = missingIn(one);
     if (missing !== '') return missing;
@@ -172,8 +159,7 @@ function lacks(testCase: Record<string, unknown>): string {
 }
 
 function missingIn({ body }: Asked): string {
-  const { kind, spec } = (body ?? {}) as { readonly kind?: string; readonly spec?: object };
-  if (spec !== undefined && 'runtimeClassName' in spec) return 'RuntimeClass';
+  const { kind } = (body ?? {}) as { readonly kind?: string };
   const isOther = kind === undefined || OTHERS.has(kind) || KINDS.some((one) => one.kind === kind);
   return isOther ? '' : kind;
 }

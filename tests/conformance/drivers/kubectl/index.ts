@@ -18,7 +18,6 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
-  ResourceQuota: 'quota|resourcequotas?',
   Role: '(?:cluster)?role(?:binding)?s?',
   Secret: 'secrets?',
   ServiceAccount: 'sa|serviceaccounts?|token',
@@ -29,7 +28,7 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
 const PARTS: Readonly<Record<string, RegExp>> = {
   'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
   authorization: /--as[= ]|kubectl auth |--token=/,
-  'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
+  'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io/,
   EndpointSlice: /^Endpoints: /m,
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) /,
   // Its pods are listed with others.
@@ -38,7 +37,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
   'a kubelet in the recording':
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
-  PodSecurity: /PodSecurity\b/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
   'server-side apply': /--server-side/,
   'field managers': /managedFields:/,
@@ -51,7 +49,7 @@ const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 
 /** What these leave undone, everything behind it would show. */
-const LASTING: ReadonlySet<string> = new Set(['helm', 'PodSecurity', 'server-side apply']);
+const LASTING: ReadonlySet<string> = new Set(['helm', 'server-side apply']);
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({

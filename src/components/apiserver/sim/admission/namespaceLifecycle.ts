@@ -1,7 +1,7 @@
+import { namespaceKind } from '../../kinds/namespaceKind';
 import { notFound } from '../status';
 import { ALLOWED, forbid, namespaceOf, type Plugin } from './plugin';
 
-const NAMESPACES = { apiVersion: 'v1', kind: 'Namespace', resource: 'namespaces' };
 const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);
 
 /** Nothing is written in a namespace that does not exist, nothing created in one that goes (plugin/namespace/lifecycle). */
@@ -15,7 +15,7 @@ export const namespaceLifecycle: Plugin = {
         : ALLOWED;
     if (!kind.isNamespaced) return ALLOWED;
     const found = namespaceOf(turn, flight);
-    if (found === null) return { refused: notFound(NAMESPACES, namespace) };
+    if (found === null) return { refused: notFound(namespaceKind, namespace) };
     if (operation !== 'CREATE' || found.metadata.deletionTimestamp === undefined) return ALLOWED;
     const why = `unable to create new content in namespace ${namespace} because it is being terminated`;
     const { refused } = forbid(attributes, why);

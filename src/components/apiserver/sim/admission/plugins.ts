@@ -1,12 +1,23 @@
 import type { ApiServerState } from '../../types';
 import { disruptionBudget } from '../eviction';
+import { alwaysDeny } from './alwaysDeny';
 import { alwaysPullImages } from './alwaysPullImages';
+import { defaultIngressClass } from './defaultIngressClass';
 import { defaultStorageClass } from './defaultStorageClass';
 import { defaultTolerationSeconds } from './defaultTolerationSeconds';
+import { denyServiceExternalIPs } from './denyServiceExternalIPs';
+import { extendedResourceToleration } from './extendedResourceToleration';
+import { limitPodHardAntiAffinityTopology } from './limitPodHardAntiAffinityTopology';
 import { limitRanger } from './limitRanger';
+import { namespaceAutoProvision } from './namespaceAutoProvision';
+import { namespaceExists } from './namespaceExists';
 import { namespaceLifecycle } from './namespaceLifecycle';
+import { nodeRestriction } from './nodeRestriction';
 import { persistentVolumeClaimResize } from './persistentVolumeClaimResize';
 import type { Plugin } from './plugin';
+import { podNodeSelector } from './podNodeSelector';
+import { podSecurity } from './podSecurity';
+import { podTolerationRestriction } from './podTolerationRestriction';
 import { priority } from './priority';
 import { resourceQuota } from './resourceQuota';
 import { runtimeClass } from './runtimeClass';
@@ -16,19 +27,47 @@ import { taintNodesByCondition } from './taintNodesByCondition';
 
 /** In the order in which the server runs them, whatever the order of its flags (pkg/kubeapiserver/options/plugins.go). */
 const PLUGINS: readonly Plugin[] = [
+  namespaceAutoProvision,
   namespaceLifecycle,
+  namespaceExists,
+  limitPodHardAntiAffinityTopology,
   limitRanger,
   serviceAccount,
+  nodeRestriction,
   taintNodesByCondition,
   alwaysPullImages,
+  unmodelled('ImagePolicyWebhook'),
+  podSecurity,
+  podNodeSelector,
   priority,
   defaultTolerationSeconds,
+  podTolerationRestriction,
+  unmodelled('EventRateLimit'),
+  extendedResourceToleration,
   defaultStorageClass,
   storageObjectInUseProtection,
+  unmodelled('OwnerReferencesPermissionEnforcement'),
   persistentVolumeClaimResize,
   runtimeClass,
+  ...[
+    'CertificateApproval',
+    'CertificateSigning',
+    'ClusterTrustBundleAttest',
+    'CertificateSubjectRestriction',
+  ].map(unmodelled),
+  defaultIngressClass,
+  denyServiceExternalIPs,
+  unmodelled('PodTopologyLabels'),
+  unmodelled('MutatingAdmissionPolicy'),
   resourceQuota,
+  alwaysDeny,
 ];
+
+/** Whoever asks for it by name hears with each write that it does nothing here. */
+function unmodelled(name: string): Plugin {
+  const warnings = [`The admission plugin ${name} is not modelled, so it lets everything pass`];
+  return { name, isOptional: true, validate: () => ({ warnings }) };
+}
 
 export type Phase = 'mutate' | 'validate';
 type Write = NonNullable<Plugin['handles']>[number];
