@@ -15,7 +15,13 @@ import { nodeKind } from './nodeKind';
 import { podKind } from './podKind';
 import { priorityClassKind } from './priorityClassKind';
 import { limitRangeKind, resourceQuotaKind } from './quotaKinds';
-import { clusterRoleBindingKind, clusterRoleKind, roleBindingKind, roleKind } from './rbacKinds';
+import {
+  clusterRoleBindingKind,
+  clusterRoleKind,
+  reviewKinds,
+  roleBindingKind,
+  roleKind,
+} from './rbacKinds';
 import { replicaSetKind } from './replicaSetKind';
 import { runtimeClassKind } from './runtimeClassKind';
 import { serviceKind } from './serviceKind';
@@ -56,6 +62,7 @@ export const KINDS: readonly Kind[] = [
   deploymentKind,
   replicaSetKind,
   statefulSetKind,
+  ...reviewKinds,
   autoscalerKind,
   cronJobKind,
   jobKind,

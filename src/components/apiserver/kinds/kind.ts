@@ -19,7 +19,16 @@ export interface Kind extends Resource {
   readonly isNamespaced: boolean;
   /** `/registry/pods/`; the namespace and the name follow. */
   readonly prefix: string;
-  readonly subresources: readonly ('status' | 'scale' | 'binding' | 'eviction' | 'finalize')[];
+  readonly subresources: readonly (
+    | 'status'
+    | 'scale'
+    | 'binding'
+    | 'eviction'
+    | 'finalize'
+    | 'token'
+  )[];
+  /** It can only be created, and is then answered, not stored. */
+  readonly isQuestion?: true;
   readonly name: NameRule;
   /** Fills in what a manifest leaves out. */
   readonly defaulted: (object: KubeObject) => KubeObject;

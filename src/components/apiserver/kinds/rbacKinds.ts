@@ -47,6 +47,26 @@ export const clusterRoleKind = rbacKind('ClusterRole', ROLES);
 export const roleBindingKind = rbacKind('RoleBinding', BINDINGS);
 export const roleKind = rbacKind('Role', ROLES);
 
+/** Who am I, and may I? `sim/access/reviews.ts` answers them. */
+export const reviewKinds = Object.entries({
+  authentication: ['SelfSubject', 'Token'],
+  authorization: ['LocalSubjectAccess', 'SelfSubjectAccess', 'SelfSubjectRules', 'SubjectAccess'],
+}).flatMap(([group, names]) =>
+  names.map((name) =>
+    kind({
+      apiVersion: `${group}.k8s.io/v1`,
+      kind: `${name}Review`,
+      resource: `${name.toLowerCase()}reviews`,
+      isNamespaced: name.startsWith('Local'),
+      subresources: [],
+      isQuestion: true,
+    }),
+  ),
+);
+
+/** What the subresource `token` of a service account takes and gives. */
+export const TOKEN_REQUEST = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' };
+
 function rbacKind(name: string, rules: Partial<Kind>): Kind {
   return kind({
     apiVersion: `${RBAC}/v1`,
