@@ -15,7 +15,13 @@ import { KINDS } from '../src/components/apiserver/kinds/index.ts';
 const TARGET = 'src/components/apiserver/fields.json';
 
 /** What is sent beside the objects themselves. */
-const OTHERS = ['V1Binding', 'V1DeleteOptions', 'V1Scale', 'V1Eviction'];
+const OTHERS = [
+  'V1Binding',
+  'V1DeleteOptions',
+  'V1Scale',
+  'V1Eviction',
+  'AuthenticationV1TokenRequest',
+];
 
 /** The client knows these only as strings. */
 const QUANTITIES = new Set([
@@ -169,5 +175,5 @@ function typeOf(type: string, format: string, isQuantity: boolean): string {
 
 /** `V1Container` is `Container` in Go; a name that several groups have keeps its group: `RbacSubject`. */
 function nameOf(model: string): string {
-  return model.replace(/(Core)?V[12]/, '');
+  return model.replace(/(Core|Authentication)?V[12]/, '');
 }

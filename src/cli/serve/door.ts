@@ -25,6 +25,8 @@ export async function carry(
   response: ServerResponse,
   onSent: () => void = () => {},
   isVerbatim = false,
+  /** What it has shown, if not the session's own. */
+  token?: string,
 ): Promise<void> {
   const { method = 'GET', url = '/', headers } = request;
   if (!METHODS.includes(method)) {
@@ -51,6 +53,7 @@ export async function carry(
   const exchange: Exchange = live.request(
     {
       do: 'request',
+      ...(token !== undefined && { by: { token } }),
       ...asked,
       ...(read !== undefined && { body: read }),
       headers: told(headers, read !== undefined),
@@ -68,6 +71,11 @@ function told(headers: IncomingMessage['headers'], hasBody: boolean) {
   const accept = acceptedForm(headers.accept ?? '');
   const type = headers['content-type'] ?? JSON_TYPE;
   return {
+    ...Object.fromEntries(
+      Object.entries(headers).flatMap(([name, value]) =>
+        name.startsWith('impersonate-') ? [[name, String(value)]] : [],
+      ),
+    ),
     ...(accept !== JSON_TYPE && { accept }),
     // What came in another form is JSON by now.
     ...(hasBody && type !== JSON_TYPE && !isProtobuf(type) && { 'content-type': type }),

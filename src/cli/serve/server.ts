@@ -12,7 +12,7 @@ import type { Pace } from './pace';
 interface Parts {
   readonly live: LiveRun;
   readonly pace: Pace;
-  /** What every request to the API has to show. */
+  /** Whoever shows it is the cluster's administrator, and may follow the run. */
   readonly token: string;
   /** Where the built page lies; null = there is none. */
   readonly site: string | null;
@@ -97,14 +97,17 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
     }
     const isRun = path === RUN_PATH;
     if (isRun || API.test(path)) {
-      if (!shows(request, token)) {
+      const isOwner = shows(request, token);
+      // Another token is for the cluster to judge. Without any, a page from elsewhere could make a browser write here.
+      const other = /^bearer (\S{1,4000})$/i.exec(request.headers.authorization ?? '')?.[1];
+      if (!isOwner && (isRun || other === undefined)) {
         refuse(response, 401, 'Unauthorized', 'Unauthorized');
         return;
       }
       if (isRun && follower !== null) follower.tell(response);
       else {
         pace.catchUp();
-        await carry(live, request, response, onSent, isVerbatim);
+        await carry(live, request, response, onSent, isVerbatim, isOwner ? undefined : other);
         pace.stir();
       }
       return;

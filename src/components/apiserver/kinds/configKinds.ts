@@ -163,7 +163,7 @@ export const serviceAccountKind = typedKind<ServiceAccount>({
   resource: 'serviceaccounts',
   isNamespaced: true,
   shortNames: ['sa'],
-  subresources: [],
+  subresources: ['token'],
   returnsDeleted: true,
   created: withPlainSecrets,
   updated: withPlainSecrets,

@@ -2,6 +2,7 @@ import type { Release } from '../../../kube/release';
 import { versionOf } from '../../../kube/release';
 import { KINDS } from '../kinds';
 import type { Kind } from '../kinds/kind';
+import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { Reply } from '../types';
 import { groupOf } from './status';
 
@@ -140,7 +141,8 @@ function splitKind(apiVersion: string, kind: string) {
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
 
 /** Nobody deletes all namespaces at once (registry/core/namespace/storage). */
-function verbsOf({ kind }: Kind): readonly string[] {
+function verbsOf({ kind, isQuestion }: Kind): readonly string[] {
+  if (isQuestion) return ['create'];
   return kind === 'Namespace' ? VERBS.filter((verb) => verb !== 'deletecollection') : VERBS;
 }
 
@@ -152,6 +154,8 @@ function partOf({ apiVersion, kind }: Kind, name: Kind['subresources'][number]) 
       return { apiVersion: 'v1', kind: 'Binding', verbs: ['create'] };
     case 'eviction':
       return { apiVersion: 'policy/v1', kind: 'Eviction', verbs: ['create'] };
+    case 'token':
+      return { ...TOKEN_REQUEST, verbs: ['create'] };
     case 'scale':
       return { apiVersion: 'autoscaling/v1', kind: 'Scale', verbs };
     case 'finalize':

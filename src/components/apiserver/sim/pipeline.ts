@@ -4,10 +4,11 @@ import { note, wake } from '../../../kube/daemon';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
-import { kindAt } from '../kinds';
+import { KINDS, kindAt } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
 import { authenticate } from './access/authentication';
-import { impersonate } from './access/authorization';
+import { authorize, impersonate, overreach } from './access/authorization';
+import { questionRule } from './access/reviews';
 import { admit } from './admission/chain';
 import { cors } from './cors';
 import { collectionDone } from './deleting';
@@ -18,7 +19,15 @@ import { describeObjects } from './openapi';
 import { page, read, registryKey } from './reading';
 import { nextStage, type StageEvent } from './requestChart';
 import { infoOf } from './requestInfo';
-import { NO_METHOD, NO_RESOURCE, refusal, refuse, timeout, unknownError } from './status';
+import {
+  NO_METHOD,
+  NO_RESOURCE,
+  qualified,
+  refusal,
+  refuse,
+  timeout,
+  unknownError,
+} from './status';
 import { tableOf, wantsTable } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
@@ -37,7 +46,7 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   audit: () => PASSED,
   impersonation: impersonate,
   fairness: () => PASSED,
-  authorization: () => PASSED,
+  authorization: authorize,
   routing: route,
   negotiation: (_turn, flight) => {
     const refused = negotiate(flight) ?? checkOptions(flight);
@@ -47,7 +56,10 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   decoding: decodeBody,
   naming: matchNames,
   mutation: intend,
-  validation: validate,
+  validation: (turn, flight) => {
+    const refused = overreach(turn, flight);
+    return refused === null ? validate(turn, flight) : refuse(refused);
+  },
   admission: admit,
   storage: store,
   reading: read,
@@ -95,7 +107,7 @@ const JUDGING = new Set<Stage>(['mutation', 'validation', 'admission', 'storage'
 export function advance(turn: ServerTurn, from: InFlight): void {
   let flight = from;
   while (flight.stage !== 'answered') {
-    const verdict = RULES[flight.stage](turn, flight);
+    const verdict = (questionRule(flight) ?? RULES[flight.stage])(turn, flight);
     flight = ('flight' in verdict ? verdict.flight : undefined) ?? flight;
     if (verdict.event === 'WAITS') {
       keep(turn, flight);
@@ -271,7 +283,9 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
       : namespace === '' || info.resource === 'namespaces');
   if (!isServed) return refuse(NO_RESOURCE);
   const isMany = name === '';
-  const isCreated = subresource === 'binding' || subresource === 'eviction';
+  if (kind.isQuestion && (!isMany || verb !== 'create'))
+    return refuse(isMany ? NO_METHOD : NO_RESOURCE);
+  const isCreated = ['binding', 'eviction', 'token'].includes(subresource);
   const isKnown = isMany
     ? !['update', 'patch'].includes(verb) &&
       (verb !== 'create' || !kind.isNamespaced || namespace !== '')
@@ -284,11 +298,22 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
 /** Paths that name no resource (pkg/server/mux: what nobody serves is told in plain text). */
 function answerPath({ state }: ServerTurn, { info, request }: InFlight): Reply {
   if (HEALTH.has(info.path)) return { code: 200, body: 'ok' };
+  if (info.path === '/metrics') return { code: 200, body: metricsOf(state) };
   const accept = request.headers?.accept ?? '';
   return (
     describeServer(info.path, accept, state.release) ??
     describeObjects(info.path) ?? { code: 404, body: '404 page not found\n' }
   );
+}
+
+/** Of the real server's hundreds of metrics, one. */
+function metricsOf({ cache }: ServerTurn['state']): string {
+  const name = 'apiserver_storage_objects';
+  const lines = KINDS.filter((kind) => !kind.isQuestion).map((kind) => {
+    const { length } = cache.objects.range(kind.prefix, `${kind.prefix.slice(0, -1)}0`);
+    return `${name}{resource="${qualified(kind)}"} ${length}\n`;
+  });
+  return `# TYPE ${name} gauge\n${lines.sort().join('')}`;
 }
 
 const HEALTH = new Set(['/healthz', '/livez', '/readyz']);

@@ -6,6 +6,7 @@ import { KINDS } from '../kinds';
 import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState } from '../types';
+import { BOOTSTRAP_POLICY, reconciled } from './access/bootstrapRoles';
 import { drawUid } from './draws';
 import { askEtcd, type ServerTurn, writing } from './etcd';
 import { registryKey } from './reading';
@@ -27,8 +28,13 @@ interface Wanted {
 }
 
 /** Asked at each start, and each minute while `isServing`. */
-function stocksOf(_state: ApiServerState): readonly Stock[] {
-  return [{ objects: FLOW_OBJECTS, mended: keptUp }];
+function stocksOf({ options, isServing }: ApiServerState): readonly Stock[] {
+  // Roles are seen to only at a start: a binding that is deleted stays away until the next.
+  const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
+  return [
+    { objects: hasRoles ? BOOTSTRAP_POLICY : [], mended: reconciled },
+    { objects: FLOW_OBJECTS, mended: keptUp },
+  ];
 }
 
 /** etcd's --max-txn-ops. */

@@ -5,6 +5,7 @@ import { KINDS } from '../kinds';
 import { type Causes, invalidValue } from '../kinds/causes';
 import { fieldOf, type Kind, withField } from '../kinds/kind';
 import { metadataCauses } from '../kinds/metadataRules';
+import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
@@ -78,6 +79,7 @@ type Expected = Pick<Kind, 'apiVersion' | 'kind'>;
 /** Subresources have types of their own. */
 function expectedBy({ info, kind }: InFlight): Expected {
   if (info.subresource === 'scale') return SCALE;
+  if (info.subresource === 'token') return TOKEN_REQUEST;
   if (info.subresource === 'binding') return { apiVersion: 'v1', kind: 'Binding' };
   if (info.subresource === 'eviction') return { apiVersion: 'policy/v1', kind: 'Eviction' };
   return kind as Kind; // routing has found it

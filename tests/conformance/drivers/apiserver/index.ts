@@ -33,6 +33,8 @@ interface ApiCase extends Step {
 /** Files whose rules are modelled. */
 const TOPICS = new Set([
   'admission',
+  'authn',
+  'authz',
   'cors',
   'crud',
   'defaulting',
@@ -148,7 +150,6 @@ function lacks(testCase: Record<string, unknown>): string {
   const {
     name,
     server,
-    user,
     objects = [],
     request,
     steps,
@@ -158,7 +159,6 @@ function lacks(testCase: Record<string, unknown>): string {
   const flags = server?.flags ?? {};
   if (flags['disable-admission-plugins'] !== undefined) return 'flags';
   if (name.startsWith('serviceaccount')) return 'ServiceAccount';
-  if (user !== undefined) return 'authorization';
   for (const { kind } of objects)
     if (kind !== 'ServiceAccount' && !KINDS.some((one) => one.kind === kind)) return kind;
   for (const one of steps?.map((step) => step.request) ?? [request]) {
@@ -178,4 +178,4 @@ function missingIn({ body }: Asked): string {
   return isOther ? '' : kind;
 }
 /** Bodies that are no stored objects. */
-const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale']);
+const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale', 'TokenRequest']);

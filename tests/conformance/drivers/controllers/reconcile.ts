@@ -8,6 +8,7 @@ import { type Happening, type PodsBecome, Room, refOf } from './room';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */
 export interface ReconcileCase {
+  readonly flags?: { readonly managedServiceAccounts?: readonly string[] };
   readonly controller: string;
   readonly since?: string;
   readonly given: { readonly objects: readonly KubeObject[]; readonly now: string };
@@ -76,15 +77,17 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   'pvc-protection': ['persistentvolumeclaim-protection-controller'],
   podgc: ['pod-garbage-collector-controller'],
   replicaset: ['replicaset-controller'],
+  serviceaccount: ['serviceaccount-controller'],
   'taint-eviction': ['taint-eviction-controller'],
 };
 
 export function reconcile(
-  { controller, since = '', given, when, then }: ReconcileCase,
+  { controller, since = '', flags, given, when, then }: ReconcileCase,
   baseline: string,
 ): CaseFailure | null {
   const release = since > baseline ? since : baseline;
   const room = new Room(CONTROLLERS[controller] ?? [], given.now, given.objects, release);
+  if (flags?.managedServiceAccounts) room.memory = { managed: flags.managedServiceAccounts };
   for (const step of when) {
     const failure = play(room, step);
     if (failure !== null) return failure;

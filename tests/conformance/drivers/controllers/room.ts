@@ -93,6 +93,10 @@ export class Room {
     return this.own?.memory;
   }
 
+  set memory(memory: unknown) {
+    this.alter((name, one) => (name === this.controllers[0] ? { ...one, memory } : one));
+  }
+
   private isFilled(): boolean {
     const caches = Object.values(this.manager.connection.informers);
     return caches.length > 0 && caches.every(({ hasSynced }) => hasSynced);

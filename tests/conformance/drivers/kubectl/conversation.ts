@@ -29,6 +29,8 @@ export type Said = Pick<Step, 'stdout' | 'stderr' | 'exit'>;
 /** kubectl and a fresh simulated cluster, command after command. */
 export class Conversation {
   private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
+  /** The one that was printed last: the recordings say `<token>` for it. */
+  private token = '';
 
   private constructor(
     private readonly session: Session,
@@ -36,7 +38,10 @@ export class Conversation {
     private readonly kubectl: string,
   ) {
     mkdirSync(join(this.folder, 'home'));
-    writeFileSync(join(this.folder, 'home', 'config'), kubeconfigOf(session));
+    writeFileSync(
+      join(this.folder, 'home', 'config'),
+      kubeconfigOf({ ...session, token: 'tok-admin' }),
+    );
   }
 
   /** With the objects that the recording began with. */
@@ -117,7 +122,7 @@ export class Conversation {
     const { live } = this.session;
     runTo(live, live.now + START);
     const home = join(this.folder, 'home');
-    const child = spawn('bash', ['-c', step.run], {
+    const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
       env: {
         PATH: [dirname(this.kubectl), process.env.PATH].join(delimiter),
@@ -163,6 +168,10 @@ export class Conversation {
     }
     const exit = await ended;
     clearTimeout(limit);
+    said.stdout = said.stdout.replace(/^eyJ[\w-]+\.[\w-]+\.[\w-]+/, (token) => {
+      this.token = token;
+      return '<token>';
+    });
     this.pace.commands -= 1;
     return { ...said, exit: step.exit === null ? null : exit, meanwhile };
   }
@@ -286,6 +295,6 @@ function documentOf(setup: readonly KubeObject[]): object {
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
     start: `${start.slice(0, 19)}Z`,
-    cluster: { nodes },
+    cluster: { nodes, apiserver: { tokens: 'tok-admin,admin,uid-admin,system:masters' } },
   };
 }

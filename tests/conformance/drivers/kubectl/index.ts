@@ -19,19 +19,16 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
   Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
   ResourceQuota: 'quota|resourcequotas?',
-  Role: '(?:cluster)?role(?:binding)?s?',
   Secret: 'secrets?',
-  ServiceAccount: 'sa|serviceaccounts?|token',
   StatefulSet: 'sts|statefulsets?',
 };
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
   'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
-  authorization: /--as[= ]|kubectl auth |--token=/,
   'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
   EndpointSlice: /^Endpoints: /m,
-  'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) /,
+  'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
   helm: /\bhelm /,
@@ -42,7 +39,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
   'server-side apply': /--server-side/,
   'field managers': /managedFields:/,
-  ServiceAccount: /kube-root-ca\.crt +1/,
 };
 
 /** Kinds whose pods are listed with all others, once there is one of them. */

@@ -60,14 +60,14 @@ export const NODE_RULES = policy.roles['system:node'].rules.map(ruleOf);
 
 /**
  * A server that starts gives back what was taken from them, and leaves what was added (component-helpers
- * auth/rbac/reconciliation); null = it stays as it is.
+ * auth/rbac/reconciliation).
  */
 export function reconciled(
-  wanted: Role & Partial<RoleBinding>,
   there: Role & Partial<RoleBinding>,
-): KubeObject | null {
+  wanted: Role & Partial<RoleBinding>,
+): KubeObject {
   const { labels, annotations } = there.metadata;
-  if (annotations?.[AUTOUPDATE] === 'false') return null;
+  if (annotations?.[AUTOUPDATE] === 'false') return there;
   const metadata = {
     ...there.metadata,
     labels: { ...wanted.metadata.labels, ...labels },
@@ -91,7 +91,7 @@ export function reconciled(
       },
     }),
   };
-  return isSameJson(mended, there) ? null : mended;
+  return isSameJson(mended, there) ? there : mended;
 }
 
 function united<T>(there: readonly T[] = [], wanted: readonly T[] = []): T[] {

@@ -1,11 +1,11 @@
 import { timestamp } from '../../../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../../../kube/types';
 import { type Causes, invalidValue } from '../../kinds/causes';
+import { secretKind, serviceAccountKind } from '../../kinds/configKinds';
 import type { Kind } from '../../kinds/kind';
 import { nodeKind } from '../../kinds/nodeKind';
 import { podKind } from '../../kinds/podKind';
 import { TOKEN_REQUEST } from '../../kinds/rbacKinds';
-import { secretKind, serviceAccountKind } from '../../kinds/secretKinds';
 import type { Attributes, InFlight, Stage, User, Verdict } from '../../types';
 import { admit } from '../admission/chain';
 import { drawUid } from '../draws';
