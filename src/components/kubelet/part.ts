@@ -106,6 +106,7 @@ function stateOf(
     startedAt: 0,
     node: NEW_NODE,
     workers: SortedMap.of(),
+    fetched: {},
     backoffs: SortedMap.of(),
     unsent: [],
     sending: '',

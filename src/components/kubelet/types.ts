@@ -5,7 +5,15 @@ import type { Connection } from '../../kube/client/apiClient';
 import type { Recorder } from '../../kube/client/recorder';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
-import type { Labels, Lease, Pod, PodStatus, ResourceList, Taint } from '../../kube/types';
+import type {
+  KubeObject,
+  Labels,
+  Lease,
+  Pod,
+  PodStatus,
+  ResourceList,
+  Taint,
+} from '../../kube/types';
 
 /** A machine with its kubelet: it runs the pods that are bound to it. */
 
@@ -96,6 +104,8 @@ export interface KubeletState extends ProcessState {
   readonly workers: SortedMap<PodWorker>;
   /** How long containers and images that fail are left alone, by what fails. */
   readonly backoffs: SortedMap<Backoff>;
+  /** Claims and volumes of the pods whose volumes it is trying to mount. */
+  readonly fetched: Readonly<Record<string, Fetched>>;
   /** Pods whose status the API server does not know yet, in the order in which they changed. */
   readonly unsent: readonly string[];
   /** The pod whose status is on its way; '' = none. */
@@ -313,3 +323,9 @@ export interface NodePodView {
     readonly exitCode: number | null;
   }[];
 }
+
+export type Fetched<O = KubeObject> =
+  | O
+  | { readonly error: string }
+  /** The API server has not answered since then. */
+  | { readonly asked: Micros };

@@ -89,7 +89,7 @@ export interface Informer extends Wanted {
   /** Id of the request whose stream it reads; '' = none. */
   readonly stream: string;
 }
-export interface Wanted extends Resource {
+export interface Wanted extends Resource, Pick<Ask, 'credentials'> {
   /** All namespaces without one. */
   readonly namespace?: string;
   /** `fieldSelector=spec.nodeName%3Dnode-a`; '' = all. */

@@ -158,7 +158,16 @@ const FROM_CACHE = 'resourceVersion=0';
 const NEWEST = '';
 
 function list<S extends Connected>(turn: Turn<S>, name: string, since: string): void {
-  call(turn, { method: 'GET', path: pathTo(turn, name, since) }, listing(name));
+  call(turn, reading(turn, name, since), listing(name));
+}
+
+function reading<S extends Connected>(turn: Turn<S>, name: string, query: string) {
+  const { credentials } = informerOf(turn, name);
+  return {
+    method: 'GET',
+    path: pathTo(turn, name, query),
+    ...(credentials && { credentials }),
+  } as const;
 }
 
 /** client-go lets the server end a watch after 5 to 10 minutes (reflector.go, minWatchTimeout). */
@@ -168,7 +177,7 @@ function watch<S extends Connected>(turn: Turn<S>, name: string): void {
   const informer = informerOf(turn, name);
   const longer = Math.floor(WATCH_TIMEOUT * luck(turn, name));
   const query = `allowWatchBookmarks=true&resourceVersion=${informer.version}&timeoutSeconds=${WATCH_TIMEOUT + longer}&watch=true`;
-  const stream = call(turn, { method: 'GET', path: pathTo(turn, name, query) }, listing(name));
+  const stream = call(turn, reading(turn, name, query), listing(name));
   setInformer(turn, name, { ...informerOf(turn, name), stream });
 }
 

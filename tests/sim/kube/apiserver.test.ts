@@ -50,7 +50,8 @@ function send(
   sent += 1;
   const id = `test#${sent}`;
   // A client that does nothing by itself.
-  const request = { type: 'ApiRequest', id, client: 'scheduler/scheduler', credentials: null };
+  const credentials = { certificate: { commonName: 'admin', organizations: ['system:masters'] } };
+  const request = { type: 'ApiRequest', id, client: 'scheduler/scheduler', credentials };
   cluster.tell(server, { ...request, method, path, body } as { type: string });
   return () => {
     const answered = () =>

@@ -78,6 +78,7 @@ function pathsOf(kind: Kind): [string, object][] {
   const path = `/${rootOf(kind.apiVersion)}${within}/${kind.resource}`;
   const gvk = { [GVK]: gvkOf(kind) };
   const checked = { ...gvk, parameters: [FIELD_VALIDATION] };
+  if (kind.isQuestion) return [[path, { post: checked }]];
   return [
     [path, { get: gvk, post: checked }],
     [`${path}/{name}`, { get: gvk, put: checked, patch: checked, delete: gvk }],

@@ -42,7 +42,7 @@ import {
 import { taintEvictionController } from './tainteviction';
 
 /** All that run. A new one is a file or a folder beside this one, and a line here. */
-const CONTROLLERS: readonly Controller[] = [
+export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
   nodeLifecycleController,

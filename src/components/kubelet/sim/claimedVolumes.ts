@@ -1,5 +1,6 @@
-import type { Micros } from '../../../kernel/types';
-import { cachedOne, follow, unfollow } from '../../../kube/client/informer';
+import { pathOf } from '../../../kube/api';
+import { type Answer, call } from '../../../kube/client/apiClient';
+import { cachedOne } from '../../../kube/client/informer';
 import {
   type ClaimUse,
   isMadeFor,
@@ -9,42 +10,41 @@ import {
   reaches,
 } from '../../../kube/storage';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
+import type { Fetched } from '../types';
 import type { KubeletTurn } from './kubeletTurn';
 
 /**
  * From a pod's claim to its volume (pkg/kubelet/volumemanager/populator). The original asks for both ten times in a
- * second until they are bound; here they are watched for that long.
+ * second until they are bound; here once for each try to mount. No node may watch them.
  */
-
-export type Claimed =
-  | PersistentVolume
-  | { readonly error: string }
-  /** The API server has not answered since then. */
-  | { readonly asked: Micros };
 
 function prefixOf(uid: string): string {
   return `volumes/${uid}/`;
 }
 
-export function volumeFor(turn: KubeletTurn, pod: Pod, { key, name, template }: ClaimUse): Claimed {
+export function volumeFor(
+  turn: KubeletTurn,
+  pod: Pod,
+  { key, name, template }: ClaimUse,
+): Fetched<PersistentVolume> {
   const failed = (why: string) => ({ error: `error processing PVC ${key}: ${why}` });
   const claim = look<PersistentVolumeClaim>(turn, pod, 'persistentvolumeclaims', key);
-  if (claim === undefined)
-    return failed(
-      `failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`,
-    );
+  if ('error' in claim) return failed(`failed to fetch PVC from API server: ${claim.error}`);
   if ('asked' in claim) return claim;
   const { volumeName } = claim.spec;
   if (claim.metadata.deletionTimestamp !== undefined) return failed('PVC is being deleted');
   if (claim.status?.phase !== 'Bound') return failed('PVC is not bound');
   if (!volumeName) return failed('PVC has empty pvc.Spec.VolumeName');
   if (template && !isMadeFor(claim, pod)) return { error: notMadeFor(claim, pod) };
-  return (
-    look<PersistentVolume>(turn, pod, 'persistentvolumes', volumeName) ??
-    failed(
-      `failed to fetch PV ${volumeName} from API server: persistentvolumes "${volumeName}" not found`,
-    )
-  );
+  const volume = look<PersistentVolume>(turn, pod, 'persistentvolumes', volumeName);
+  return 'error' in volume
+    ? failed(`failed to fetch PV ${volumeName} from API server: ${volume.error}`)
+    : volume;
+}
+
+interface Fetching {
+  readonly type: 'FETCHING';
+  readonly own: string;
 }
 
 function look<O extends KubeObject>(
@@ -52,15 +52,31 @@ function look<O extends KubeObject>(
   pod: Pod,
   resource: string,
   key: string,
-): O | { readonly asked: Micros } | undefined {
+): Fetched<O> {
   const own = prefixOf(pod.metadata.uid) + key;
-  const cache = turn.state.connection.informers[own];
-  if (cache?.hasSynced) return cache.objects.get(key) as O | undefined; // of that resource
+  const known = turn.state.fetched[own];
+  if (known !== undefined) return known as Fetched<O>; // of that resource
   const [name = '', namespace] = key.split('/').reverse();
-  const query = `fieldSelector=metadata.name%3D${encodeURIComponent(name)}`;
-  if (cache === undefined)
-    follow(turn, own, { apiVersion: 'v1', resource, query, ...(namespace && { namespace }) });
-  return { asked: cache?.heardAt ?? turn.now };
+  const what: Fetching = { type: 'FETCHING', own };
+  call(
+    turn,
+    { method: 'GET', path: pathOf({ apiVersion: 'v1', resource }, { namespace, name }) },
+    what,
+  );
+  keep(turn, own, { asked: turn.now });
+  return { asked: turn.now };
+}
+
+function keep(turn: KubeletTurn, own: string, found: Fetched): void {
+  turn.state = { ...turn.state, fetched: { ...turn.state.fetched, [own]: found } };
+}
+
+/** Returns whether the answer was for this. */
+export function hearFetched(turn: KubeletTurn, { what, body, error }: Answer): boolean {
+  if (what.type !== 'FETCHING') return false;
+  const { own } = what as Fetching;
+  if (own in turn.state.fetched) keep(turn, own, error === '' ? (body as KubeObject) : { error });
+  return true;
 }
 
 /** A pod that has named its node itself may be far from its data; '' = it is not. */
@@ -71,8 +87,10 @@ export function affinityError({ state }: KubeletTurn, volume: PersistentVolume):
     : `MountVolume.NodeAffinity check failed for volume "${volume.metadata.name}" : no matching NodeSelectorTerms`;
 }
 
-/** The pod has its volumes, or has gone. */
+/** A try is over, or the pod has gone. */
 export function releaseClaims(turn: KubeletTurn, uid: string): void {
-  for (const name in turn.state.connection.informers)
-    if (name.startsWith(prefixOf(uid))) unfollow(turn, name);
+  const all = Object.entries(turn.state.fetched);
+  const others = all.filter(([own]) => !own.startsWith(prefixOf(uid)));
+  if (others.length < all.length)
+    turn.state = { ...turn.state, fetched: Object.fromEntries(others) };
 }

@@ -12,7 +12,7 @@ import { type KubeletTurn, say } from './kubeletTurn';
  */
 
 const PREFIX = 'configmap/';
-/** A real cluster publishes it in each namespace, and every pod mounts it: it is taken to be there. */
+/** Every pod mounts it, and a controller publishes it in each namespace: it is taken to be there. */
 const ROOT_CA = 'kube-root-ca.crt';
 /** How long a new watch is waited for, and how often the volume manager looks (reconcilerLoopSleepPeriod). */
 const SYNC: Micros = 1_000_000;
@@ -140,6 +140,7 @@ export function mountVolumes(turn: KubeletTurn, pod: Pod): Micros | null {
   const retry = (wait: Micros, messages: readonly string[]) => {
     for (const message of messages) say(turn, pod, 'Warning', 'FailedMount', message);
     turn.state = { ...turn.state, backoffs: turn.state.backoffs.with(key, { wait, at: now }) };
+    releaseClaims(turn, pod.metadata.uid);
     return now + wait;
   };
   const claimed = claimsOf(pod)

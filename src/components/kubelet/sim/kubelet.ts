@@ -6,6 +6,7 @@ import { note, processOf } from '../../../kube/daemon';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
 import type { KillContainerBody, KubeletState, PodWorker } from '../types';
+import { hearFetched } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
 import { booted, killing } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -28,6 +29,7 @@ export const kubeletProcess = processOf<KubeletState>({
     recorder: recorder(state.recorder.source),
     node: NEW_NODE,
     workers: SortedMap.of(),
+    fetched: {},
     backoffs: SortedMap.of(),
     unsent: [],
     sending: '',
@@ -66,7 +68,8 @@ function hearApi(turn: KubeletTurn): void {
   const news = listen(turn);
   if (news === null) return;
   for (const answer of news.answers)
-    if (!hearStatus(turn, answer) && !hearNode(turn, answer)) hearRecorder(turn, answer);
+    if (!hearStatus(turn, answer) && !hearNode(turn, answer) && !hearFetched(turn, answer))
+      hearRecorder(turn, answer);
   const pods = news.changes.filter(({ informer }) => informer === 'pods') as Change<Pod>[];
   if (news.changes.some(({ informer }) => informer === 'nodes')) tendNode(turn);
   for (const change of pods.sort(byAge)) hearPod(turn, change);

@@ -34,8 +34,16 @@ export function beginAsking(turn: KubeletTurn, uid: string): void {
   if (pod === null || asks === null) return;
   const { namespace } = pod;
   const query = `labelSelector=${encodeURIComponent(asks.label)}`;
+  // No node may see the pods of others: this watch stands in for the controller that makes endpoints of them.
+  const credentials = { account: 'endpointslice-controller' };
   if (turn.state.connection.informers[cacheName(pod, asks)] === undefined)
-    follow(turn, cacheName(pod, asks), { apiVersion: 'v1', resource: 'pods', namespace, query });
+    follow(turn, cacheName(pod, asks), {
+      apiVersion: 'v1',
+      resource: 'pods',
+      namespace,
+      query,
+      credentials,
+    });
   askLater(turn, asks, { type: 'ASK_POD', uid, count: 0 });
 }
 

@@ -56,6 +56,8 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   for (const object of objects) if (object.kind !== 'ServiceAccount') put(cluster, object);
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
+    // Rights are read from the cache, which hears of a write a moment after its writer.
+    cluster.for(0.02);
     const path = request.path.replace('$continue', encodeURIComponent(token));
     const answer = ask(cluster, { ...request, path }, only.user);
     const failure = unmet(newest(expect, later?.expect), answer);

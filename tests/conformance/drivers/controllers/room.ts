@@ -61,6 +61,14 @@ export class Room {
     for (const id of ['scheduler/scheduler', MANAGER]) this.cluster.tell(id, { type: 'STOP' });
     this.cluster.until(3);
     const whole = objects.map((object, i) => stored(object, now, i));
+    // A case may bring its own namespace `default`, in place of the server's.
+    const taken = this.cluster
+      .stored('/registry/namespaces/')
+      .filter((one) => whole.map(refOf).includes(refOf(one)));
+    if (taken.length > 0) {
+      writeStored(this.cluster, taken, 'end');
+      this.cluster.for(0.1);
+    }
     writeStored(this.cluster, whole);
     this.given = new Map(whole.map((object) => [refOf(object), object]));
     this.cluster.for(0.5);
