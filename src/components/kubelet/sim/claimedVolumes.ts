@@ -25,7 +25,7 @@ function prefixOf(uid: string): string {
 export function volumeFor(
   turn: KubeletTurn,
   pod: Pod,
-  { key, name, template }: ClaimUse,
+  { key, template }: ClaimUse,
 ): Fetched<PersistentVolume> {
   const failed = (why: string) => ({ error: `error processing PVC ${key}: ${why}` });
   const claim = look<PersistentVolumeClaim>(turn, pod, 'persistentvolumeclaims', key);
