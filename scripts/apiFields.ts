@@ -20,7 +20,8 @@ const OTHERS = [
   'V1Binding',
   'V1DeleteOptions',
   'V1Scale',
-  'V1Eviction', 'AuthenticationV1TokenRequest',
+  'V1Eviction',
+  'AuthenticationV1TokenRequest',
 ];
 
 /** The client knows these only as strings. */

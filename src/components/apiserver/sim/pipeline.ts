@@ -23,7 +23,8 @@ import { infoOf } from './requestInfo';
 import {
   forbidden,
   NO_METHOD,
-  NO_RESOURCE, qualified,
+  NO_RESOURCE,
+  qualified,
   refusal,
   refuse,
   timeout,
