@@ -33,6 +33,8 @@ interface ApiCase extends Step {
 /** Files whose rules are modelled. */
 const TOPICS = new Set([
   'admission',
+  'authn',
+  'authz',
   'cors',
   'crud',
   'defaulting',
@@ -55,6 +57,8 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   for (const object of objects) put(cluster, object);
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
+    // Rights are read from the cache, which hears of a write a moment after its writer.
+    cluster.for(0.02);
     const path = request.path.replace('$continue', encodeURIComponent(token));
     const answer = ask(cluster, { ...request, path }, only.user);
     const failure = unmet(newest(expect, later?.expect), answer);
@@ -164,4 +168,4 @@ function missingIn({ body }: Asked): string {
   return isOther ? '' : kind;
 }
 /** Bodies that are no stored objects. */
-const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale']);
+const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale', 'TokenRequest']);
