@@ -185,8 +185,6 @@ export const resourceQuotaKind = kind({
         : [invalidValue('spec.scopes', spec.scopes, 'field is immutable')]),
     ];
   },
-  warned: (object, before) =>
-    before === null ? quotaWarnings((object as ResourceQuota).spec.hard) : [],
   columns: [
     NAME,
     column<ResourceQuota>('Request', (quota) => shares(quota, false)),
@@ -204,17 +202,6 @@ function shares(
     .sort()
     .map((name) => `${name}: ${used[name] ?? 0}/${hard[name]}`)
     .join(', ');
-}
-
-function quotaWarnings(hard: ResourceList = {}): string[] {
-  return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((name) => {
-    const asked =
-      `requests.${name}` in hard || name.endsWith('storage') ? `requests.${name}` : name;
-    const [request, limit] = [hard[asked], hard[`limits.${name}`]];
-    return request && limit && compareQuantities(request, limit) > 0
-      ? [`ResourceQuota ${asked} (${request}) should be less than limits.${name} (${limit})`]
-      : [];
-  });
 }
 
 function hardCauses(name: string, amount: string): Causes {
