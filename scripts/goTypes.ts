@@ -178,7 +178,7 @@ function innermost(type: number): number {
     : type;
 }
 
-/** `own` = what fields.json calls it; the marks are explained where they are read (sim/fields/shapes.ts). */
+/** `own` = what fields.json calls it; the marks are explained where they are read (sim/patching.ts). */
 function addMerging(own: string, struct: number): void {
   const known = TYPES[own] as Readonly<Record<string, string>> | undefined;
   const schema = schemas.get(nameOf(struct));

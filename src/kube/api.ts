@@ -24,6 +24,8 @@ export interface ApiRequest {
   readonly id: string;
   readonly client: EntityId;
   readonly credentials: Credentials;
+  /** The program that asks, as its User-Agent begins: `kubelet`. A header of that name says otherwise. */
+  readonly agent?: string;
   readonly method: Method;
   /** With its query: `/api/v1/pods?watch=true&resourceVersion=7`. */
   readonly path: string;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
 import type { Parts, Watched } from '../../src/components/contract';
 import { COMPONENTS } from '../../src/components/list';
 import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
@@ -14,6 +15,7 @@ const fetched = await Promise.all(
   COMPONENTS.map(async ({ isIn, part }) => ({ isIn, part: await part() })),
 );
 await fetchCel();
+await fetchYaml();
 
 export function partsFor(cluster: ClusterSpec): Parts {
   const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

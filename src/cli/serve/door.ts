@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { parse } from 'yaml';
+import { fetchYaml, parseBody } from '../../components/apiserver/sim/bodyText';
 import type { ApiResponse, ApiWatch, Method } from '../../kube/api';
 import type { KubeList, Pod, Status } from '../../kube/types';
 import type { Caller, Exchange, LiveRun } from './liveRun';
@@ -37,6 +37,7 @@ export async function carry(
     refuse(response, 413, 'RequestEntityTooLarge', message);
     return;
   }
+  await fetchYaml();
   let read: unknown;
   try {
     read = readBody(body, headers['content-type'] ?? '');
@@ -67,8 +68,10 @@ export async function carry(
 function told(headers: IncomingMessage['headers'], hasBody: boolean) {
   const accept = acceptedForm(headers.accept ?? '');
   const type = headers['content-type'] ?? JSON_TYPE;
+  const [agent = ''] = (headers['user-agent'] ?? '').split('/');
   return {
     ...(accept !== JSON_TYPE && { accept }),
+    ...(hasBody && agent !== 'kubectl' && { 'user-agent': agent }),
     // What came in another form is JSON by now.
     ...(hasBody && type !== JSON_TYPE && !isProtobuf(type) && { 'content-type': type }),
   };
@@ -97,13 +100,11 @@ function readBody(body: Buffer, type: string): unknown {
   if (body.length === 0) return undefined;
   if (isProtobuf(type)) return unpackProtobuf(body);
   const text = body.toString('utf8');
-  try {
-    return /yaml/.test(type) ? parse(text) : JSON.parse(text);
-  } catch (error) {
-    throw new UnreadableBody(
-      `couldn't get version/kind; json parse error: ${error instanceof Error ? error.message : error}`,
-    );
-  }
+  const parsed = parseBody(text, type.includes('yaml'));
+  // What is wrong with a text the API server says itself, to those who get so far.
+  const isPlain =
+    typeof parsed !== 'string' && parsed.doubts.length === 0 && typeof parsed.value === 'object';
+  return isPlain ? parsed.value : text;
 }
 
 /** `form` = what is made of an object before it is written. */
@@ -160,7 +161,7 @@ function onWire(body: object): object {
   const { kind = '', items } = body as Partial<KubeList>;
   if (items === undefined) return kind === 'Pod' ? withTimes(body as Pod) : body;
   const written = items.map((item) => {
-    if (`${item.kind}List` !== kind) return item;
+    if (`${item.kind}List` !== kind || kind === 'PartialObjectMetadataList') return item;
     const { apiVersion: _version, kind: _kind, ...rest } = item;
     return item.kind === 'Pod' ? withTimes(rest as Pod) : rest;
   });

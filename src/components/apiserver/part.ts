@@ -6,6 +6,7 @@ import type { KubeSpec } from '../spec';
 import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
+import { fetchYaml } from './sim/bodyText';
 import { NO_CACHE } from './sim/cache';
 import { NO_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
@@ -26,6 +27,9 @@ export const apiserver: SimPart = {
       }),
       starts: true,
     })),
+  prepare: async (written) => {
+    if (/application\/(apply-patch\+)?yaml/.test(JSON.stringify(written))) await fetchYaml();
+  },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
     yield* viewObjects(world);

@@ -244,6 +244,8 @@ export interface InFlight {
   readonly isCurrent: boolean;
   /** The namespace as etcd has it, where the cache did not know it; null = not asked for. */
   readonly namespace: { readonly found: KubeObject | null } | null;
+  /** Of a body that came as text. */
+  readonly parsed?: ParsedBody;
   /** The body as it was decoded: each try begins with it. */
   readonly sent: KubeObject | null;
   /** What this try has made of the object, step by step. */
@@ -264,6 +266,12 @@ export interface InFlight {
   /** How often it was written in vain, because somebody else was quicker. */
   readonly tries: number;
   readonly warnings: readonly string[];
+}
+
+export interface ParsedBody {
+  readonly value: unknown;
+  /** What strict decoding would refuse, verbatim: fields that stand twice. */
+  readonly doubts: readonly string[];
 }
 
 export interface Mutation {
@@ -304,6 +312,9 @@ export type Verdict =
     }
   | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlight };
 
+/** What a client wants in place of objects; '' = themselves. */
+export type Form = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
+
 export interface Watcher {
   /** Of its request. */
   readonly id: string;
@@ -313,8 +324,8 @@ export interface Watcher {
   /** It has heard of everything up to this revision. */
   readonly from: number;
   readonly wantsBookmarks: boolean;
-  /** Each change is a table of one row. */
-  readonly asTable: boolean;
+  /** In which it is told of each change. */
+  readonly form: Form;
 }
 
 /** As a bystander sees it. */

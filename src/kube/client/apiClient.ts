@@ -112,6 +112,17 @@ export function reconnected({ credentials, servers, at, sent }: Connection): Con
   return { credentials, servers, at, sent, open: [], calls: [], informers: {} };
 }
 
+const PROGRAMS: Readonly<Record<string, string>> = {
+  controllers: 'kube-controller-manager',
+  scheduler: 'kube-scheduler',
+};
+
+/** client-go calls itself by the file that was started (rest.DefaultKubernetesUserAgent). */
+function programOf(entity: EntityId): string {
+  const kind = entity.slice(0, entity.indexOf('/'));
+  return PROGRAMS[kind] ?? kind;
+}
+
 /** Sends a request; its answer comes out of `listen` with `what`. Returns the request's id. */
 export function call<S extends Connected>(turn: Turn<S>, ask: Ask, what: Purpose): string {
   const { connection } = turn.state;
@@ -119,7 +130,14 @@ export function call<S extends Connected>(turn: Turn<S>, ask: Ask, what: Purpose
   const to = servers[at] as EntityId; // `connect` keeps it within the list
   const id = `${turn.self}#${sent + 1}`;
   const { timeout, ...asked } = ask;
-  const request: ApiRequest = { type: 'ApiRequest', id, client: turn.self, credentials, ...asked };
+  const request: ApiRequest = {
+    type: 'ApiRequest',
+    id,
+    client: turn.self,
+    agent: programOf(turn.self),
+    credentials,
+    ...asked,
+  };
   const isWaiting = !open.includes(to);
   const own = { request, to, what, isWaiting, because: turn.event.id };
   setConnection(turn, { ...connection, sent: sent + 1, calls: [...calls, own] });

@@ -7,6 +7,7 @@ import { isRead } from '../../etcd/sim/answers';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/sim/errors';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
+import { type PackedEntry, packEntry, unpackEntry } from './fields/sets';
 
 /** The API server as a client of etcd (etcd client/v3): a connection, what is asked over it, and objects as values. */
 
@@ -220,11 +221,12 @@ export function writing(
 const encoded = new Map<string, KubeObject>();
 const ENCODED_MOST = 256;
 
-/** What stands in etcd: JSON here, protobuf there. The revision is not part of it. */
+/** What stands in etcd: JSON here, protobuf there. The revision is not part of it, and its owners are written short. */
 function encode(object: KubeObject): string {
   const { resourceVersion: _, ...metadata } = object.metadata;
   const stored = { ...object, metadata } as KubeObject;
-  const value = JSON.stringify(stored);
+  const managedFields = metadata.managedFields?.map(packEntry);
+  const value = JSON.stringify({ ...object, metadata: { ...metadata, managedFields } });
   encoded.set(value, stored);
   if (encoded.size > ENCODED_MOST) {
     const [oldest] = encoded.keys();
@@ -240,10 +242,17 @@ export function decode(kv: KeyValue): KubeObject {
   const known = decodedValues.get(kv);
   if (known !== undefined) return known;
   // Nobody but API servers writes there.
-  const object = encoded.get(kv.value) ?? (JSON.parse(kv.value) as KubeObject);
+  const object = encoded.get(kv.value) ?? parse(kv.value);
   const read = withVersion(object, kv.mod);
   decodedValues.set(kv, read);
   return read;
+}
+
+function parse(value: string): KubeObject {
+  const object = JSON.parse(value);
+  const packed: readonly PackedEntry[] | undefined = object.metadata?.managedFields;
+  if (packed !== undefined) object.metadata.managedFields = packed.map(unpackEntry);
+  return object;
 }
 
 export function withVersion(object: KubeObject, revision: number): KubeObject {

@@ -8,7 +8,7 @@ import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types
 import { objectsUnder } from './cache';
 import { type ServerTurn, withVersion } from './etcd';
 import { expired } from './status';
-import { changeAsTable } from './table';
+import { changeInForm } from './table';
 
 /** Who watches what, and what each is told (apiserver storage/cacher/cache_watcher.go). */
 
@@ -161,13 +161,12 @@ function seenBy(filter: Filter, { object, before, revision }: CacheChange): Watc
 
 function tell(
   turn: ServerTurn,
-  { id, client, asTable, kind, info }: Watcher,
+  watcher: Watcher,
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
-  const events = asTable
-    ? changes.map((change) => changeAsTable(turn, kind, info, change))
-    : changes;
+  const { id, client, form } = watcher;
+  const events = form === '' ? changes : changes.map((one) => changeInForm(turn, watcher, one));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
   turn.effects.push({ kind: 'send', to: client, body });
 }

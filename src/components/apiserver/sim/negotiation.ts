@@ -1,6 +1,7 @@
 import type { Status, StatusCause } from '../../../kube/types';
-import { forbiddenField, unsupported } from '../kinds/causes';
+import { forbiddenField, invalidValue, required, tooLong, unsupported } from '../kinds/causes';
 import type { InFlight } from '../types';
+import { isFields } from './patching';
 import { failure, invalid } from './status';
 
 /** Formats and options of a request: what a client may send, and what it wants back (endpoints/handlers/negotiation). */
@@ -25,6 +26,10 @@ export function contentTypeOf({ request, info }: Pick<InFlight, 'request' | 'inf
   return info.verb === 'patch' ? 'application/merge-patch+json' : 'application/json';
 }
 
+export function isApply(flight: Pick<InFlight, 'request' | 'info'>): boolean {
+  return flight.info.verb === 'patch' && contentTypeOf(flight) === APPLY;
+}
+
 /** null = both sides understand each other. */
 export function negotiate(flight: InFlight): Status | null {
   const { request, info } = flight;
@@ -39,10 +44,7 @@ export function negotiate(flight: InFlight): Status | null {
     );
   const type = contentTypeOf(flight);
   if (info.verb === 'patch') {
-    if (type === APPLY)
-      return unsupportedType(
-        'server-side apply is not part of this simulation; apply on the client side (kubectl apply without --server-side)',
-      );
+    if (type === APPLY) return null;
     return MERGE_TYPES.includes(type) ? null : unsupportedType('415: Unsupported Media Type');
   }
   const hasBody = info.verb === 'create' || info.verb === 'update';
@@ -68,19 +70,40 @@ const OPTIONS: Readonly<Record<string, string>> = {
 };
 
 /** What is wrong with the query (meta/v1/validation, meta/internalversion/validation). */
-export function checkOptions({ info }: InFlight): Status | null {
-  const { verb, query } = info;
+export function checkOptions(flight: InFlight): Status | null {
+  const { verb, query } = flight.info;
   const kind = OPTIONS[verb];
   if (kind === undefined) return null;
-  const causes: StatusCause[] = [];
-  if (query.dryRun !== undefined && query.dryRun !== 'All')
-    causes.push(unsupported('dryRun', [query.dryRun], ['All']));
+  const causes = ['create', 'update', 'patch'].includes(verb) ? managerCauses(flight) : [];
+  const { body } = flight.request;
+  const told = kind === 'DeleteOptions' && isFields(body) ? body.dryRun : undefined;
+  const dryRun = Array.isArray(told) ? told : [query.dryRun ?? 'All'];
+  if (kind !== 'ListOptions' && dryRun.some((one) => one !== 'All'))
+    causes.push(unsupported('dryRun', dryRun, ['All']));
   const validation = query.fieldValidation ?? '';
   if (!['', 'Ignore', 'Warn', 'Strict'].includes(validation))
     causes.push(unsupported('fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn']));
   if (verb === 'watch') causes.push(...watchCauses(query));
   if (verb === 'list') causes.push(...listCauses(query));
   return causes.length === 0 ? null : invalid({ apiVersion: 'meta.k8s.io/v1', kind }, '', causes);
+}
+
+function managerCauses(flight: InFlight): StatusCause[] {
+  const { fieldManager: name = '', force } = flight.info.query;
+  const causes: StatusCause[] = [];
+  if (isApply(flight)) {
+    if (name === '') causes.push(required('fieldManager', 'is required for apply patch'));
+  } else if (force !== undefined && flight.info.verb === 'patch')
+    causes.push(forbiddenField('force', 'may not be specified for non-apply patch'));
+  if (name === '') return causes;
+  if (name.length > 128) causes.push(tooLong('fieldManager', 128));
+  for (const { 0: letter, index } of name.matchAll(/\p{C}/gu)) {
+    const code = letter.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
+    causes.push(
+      invalidValue('fieldManager', name, `invalid character U+${code} (at position ${index})`),
+    );
+  }
+  return causes;
 }
 
 type Query = InFlight['info']['query'];

@@ -1,5 +1,6 @@
 import { applyPatch, type Operation } from 'rfc6902';
 import { isSameJson } from '../../../kernel/json';
+import marks from '../merging.json' with { type: 'json' };
 import { TYPES } from './decoding';
 
 /** Changes as clients send them (apimachinery util/strategicpatch/patch.go, util/jsonmergepatch). */
@@ -35,35 +36,20 @@ export function jsonPatched(before: object, patch: readonly unknown[]): Patched 
   return { value, error: failed?.message ?? '' };
 }
 
-/** Lists whose items are merged by a key (staging/api, patchMergeKey); all others are replaced as a whole. */
-const MERGE_KEYS: Readonly<Record<string, string>> = {
-  'Container.env': 'name',
-  'Container.ports': 'containerPort',
-  'Container.volumeDevices': 'devicePath',
-  'Container.volumeMounts': 'mountPath',
-  'DeploymentStatus.conditions': 'type',
-  'NamespaceStatus.conditions': 'type',
-  'NodeStatus.addresses': 'type',
-  'NodeStatus.conditions': 'type',
-  'ObjectMeta.ownerReferences': 'uid',
-  'PodSpec.containers': 'name',
-  'PodSpec.ephemeralContainers': 'name',
-  'PodSpec.hostAliases': 'ip',
-  'PodSpec.imagePullSecrets': 'name',
-  'PodSpec.initContainers': 'name',
-  'PodSpec.resourceClaims': 'name',
-  'PodSpec.schedulingGates': 'name',
-  'PodSpec.topologySpreadConstraints': 'topologyKey',
-  'PodSpec.volumes': 'name',
-  'PodStatus.conditions': 'type',
-  'PodStatus.hostIPs': 'ip',
-  'PodStatus.podIPs': 'ip',
-  'ReplicaSetStatus.conditions': 'type',
-  'ServiceSpec.ports': 'port',
-  'ServiceStatus.conditions': 'type',
-};
-/** Lists of texts that are sets. */
-const SETS = new Set(['ObjectMeta.finalizers', 'NodeSpec.podCIDRs']);
+/** What the API's source says of the fields of a type, written by scripts/goTypes.ts. */
+interface Marks {
+  /** Lists that a strategic patch merges, by this key of their items ('' = as a set); it replaces all others. */
+  readonly patchKeys?: Readonly<Record<string, string>>;
+  /** The same for server-side apply, which knows several keys, with their defaults. */
+  readonly keys?: Readonly<Record<string, Fields>>;
+  /** Maps and structs, or those in a list, that are owned as a whole. */
+  readonly atomic?: readonly string[];
+  /** Go writes them even when they are zero. */
+  readonly written?: readonly string[];
+  /** Go tells their zero from nothing. */
+  readonly pointers?: readonly string[];
+}
+export const MERGING: Readonly<Record<string, Marks>> = marks;
 
 const DIRECTIVE = '$patch';
 const RETAIN = '$retainKeys';
@@ -122,8 +108,8 @@ function withoutNulls(value: Fields): Fields {
 
 /** How a list of a type merges: by a key of its items, as a set (''), or not at all (null). */
 export function mergeKeyOf(type: string, field: string): string | null {
-  const place = `${type}.${field}`;
-  return MERGE_KEYS[place] ?? (SETS.has(place) ? '' : null);
+  const { patchKeys = {} } = MERGING[type] ?? {};
+  return Object.hasOwn(patchKeys, field) ? (patchKeys[field] ?? null) : null;
 }
 
 /** What a field holds, or what the items of its list are: `PodSpec`, `containers` → `Container`. */

@@ -19,7 +19,7 @@ import { page, read, registryKey } from './reading';
 import { nextStage, type StageEvent } from './requestChart';
 import { infoOf } from './requestInfo';
 import { NO_METHOD, NO_RESOURCE, refusal, refuse, timeout, unknownError } from './status';
-import { tableOf, wantsTable } from './table';
+import { formOf, partialOf, tableOf } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
 type Rule = (turn: ServerTurn, flight: InFlight) => Verdict;
@@ -173,11 +173,14 @@ export function resumeWaiting(turn: ServerTurn, id: string, heard?: Reply): bool
 
 /** In the form that the client has asked for. */
 function presented(turn: ServerTurn, { kind, info, request }: InFlight, reply: Reply): Reply {
-  if (kind === null || reply.code >= 400 || !wantsTable(request.headers?.accept)) return reply;
+  const form = formOf(request.headers?.accept);
+  if (kind === null || reply.code >= 400 || form === '') return reply;
   // Whatever else is answered to a resource's path is a Status.
   const body = reply.body as KubeObject | KubeList;
   if (body.kind !== kind.kind && body.kind !== `${kind.kind}List`) return reply;
-  return { ...reply, body: tableOf(turn, kind, info, body) };
+  if (form === 'Table') return { ...reply, body: tableOf(turn, kind, info, body) };
+  const partial = partialOf(form, kind, body);
+  return partial.code < 400 ? { ...reply, body: partial.body } : partial;
 }
 
 /** etcd has answered what a request needed. */

@@ -13,7 +13,7 @@ import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
 import { fieldsOf, filterOf, openWatcher } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
-import { wantsTable } from './table';
+import { formOf } from './table';
 
 /** Gets, lists and watches: the newest by way of etcd, or whatever the cache holds for who is content with that. */
 
@@ -263,7 +263,7 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     info,
     from: startsWhole ? 0 : asked,
     wantsBookmarks: allowWatchBookmarks === 'true',
-    asTable: wantsTable(request.headers?.accept),
+    form: formOf(request.headers?.accept),
   };
   const head: ApiResponse = { type: 'ApiResponse', id: request.id, code: 200, body: null };
   turn.effects.push({ kind: 'send', to: request.client, body: head });

@@ -4,8 +4,9 @@ import { ageOf, sinceStart } from '../../../kube/time';
 import type { KubeList, KubeObject } from '../../../kube/types';
 import type { Since } from '../kinds/columns';
 import type { Kind } from '../kinds/kind';
-import type { RequestInfo } from '../types';
+import type { Form, Reply, RequestInfo, Watcher } from '../types';
 import type { ServerTurn } from './etcd';
+import { failure, groupOf, refusal } from './status';
 
 /**
  * Objects as rows of a table, for whoever prints them (apiserver endpoints/handlers/response.go, asTable). Clients such
@@ -13,8 +14,26 @@ import type { ServerTurn } from './etcd';
  */
 
 /** `Accept: application/json;as=Table;v=v1;g=meta.k8s.io,application/json`: the first form that is served counts. */
-export function wantsTable(accept = ''): boolean {
-  return /^application\/json;(?=[^,]*\bas=Table\b)(?=[^,]*\bg=meta\.k8s\.io\b)/.test(accept);
+export function formOf(accept = ''): Form {
+  return (FORM.exec(accept)?.[1] ?? '') as Form; // it knows no others
+}
+const FORM =
+  /^(?:[^,]*protobuf[^,]*, *)*application\/json(?=[^,]*\bg=meta\.k8s\.io\b)[^,]*\bas=(Table|PartialObjectMetadata(?:List)?)\b/;
+
+/** Nothing but metadata, for those who need no more, as a garbage collector does. */
+export function partialOf(form: Form, kind: Kind, body: KubeObject | KubeList): Reply {
+  const isList = body.kind !== kind.kind;
+  if (isList !== form.endsWith('List')) {
+    const type = `*${groupOf(kind.apiVersion).split('.')[0] || 'core'}.${body.kind}`;
+    const message = `you requested ${form}, but the requested object is ${isList ? '' : 'not '}a list (${type})`;
+    return refusal(failure(406, 'NotAcceptable', message));
+  }
+  const items = isList ? { items: (body as KubeList).items.map(metadataOf) } : {};
+  return { code: 200, body: { ...metadataOf(body as KubeObject), kind: form, ...items } };
+}
+
+function metadataOf({ metadata }: KubeObject): KubeObject {
+  return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
 }
 
 export interface Table {
@@ -66,18 +85,18 @@ export function tableOf(
 function included(object: KubeObject, wanted = 'Metadata') {
   if (wanted === 'None') return {};
   if (wanted === 'Object') return { object };
-  const { metadata } = object;
-  return { object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata } };
+  return { object: metadataOf(object) };
 }
 
 /** The same for a watch: each change is a table of one row. */
-export function changeAsTable(
+export function changeInForm(
   turn: Pick<ServerTurn, 'now' | 'state'>,
-  kind: Kind,
-  info: Pick<RequestInfo, 'query'>,
+  { form, kind, info }: Watcher,
   change: WatchedChange,
 ): WatchedChange {
-  if (change.type === 'ERROR' || change.type === 'BOOKMARK') return change;
+  if (change.type === 'ERROR') return change;
+  if (form !== 'Table') return { ...change, object: metadataOf(change.object) };
+  if (change.type === 'BOOKMARK') return change;
   // Whoever has asked for tables reads one here.
   const object = tableOf(turn, kind, info, change.object) as unknown as KubeObject;
   return { ...change, object };

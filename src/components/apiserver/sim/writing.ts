@@ -1,4 +1,4 @@
-import { isSameJson } from '../../../kernel/json';
+import { canonicalJson, isSameJson } from '../../../kernel/json';
 import { timestamp } from '../../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../../kube/types';
 import { KINDS } from '../kinds';
@@ -8,12 +8,16 @@ import { metadataCauses } from '../kinds/metadataRules';
 import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
+import { parseBody, strictText } from './bodyText';
 import { decodeAs } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
+import { applied, type Entries, ownersAfter, unconvertible, withOwners } from './fields/managers';
+import { fieldsIn } from './fields/shapes';
+import { printed } from './fields/values';
 import { leaseFor } from './housekeeping';
-import { contentTypeOf } from './negotiation';
+import { contentTypeOf, isApply } from './negotiation';
 import { isFields, jsonPatched, mergePatched, strategicPatched } from './patching';
 import { askPage, registryKey } from './reading';
 import {
@@ -41,22 +45,18 @@ function isStatus(value: KubeObject | Status | null): value is Status {
 }
 
 /** The body as an object of its version. */
-export function decodeBody(_turn: ServerTurn, flight: InFlight): Verdict {
-  const { info, request } = flight;
-  if (info.verb !== 'create' && info.verb !== 'update') return PASSED;
-  const expected = expectedBy(flight);
-  let { body } = request;
-  if (typeof body === 'string')
-    try {
-      body = JSON.parse(body);
-    } catch (error) {
-      const why = `couldn't get version/kind; json parse error: ${(error as Error).message}`;
-      return refuse(
-        badRequest(
-          `the object provided is unrecognized (must be of type ${expected.kind}): ${why}`,
-        ),
-      );
-    }
+export function decodeBody(_turn: ServerTurn, given: InFlight): Verdict {
+  const { info, request } = given;
+  if (!['create', 'update', 'patch'].includes(info.verb)) return PASSED;
+  const expected = expectedBy(given);
+  const parsed =
+    typeof request.body === 'string'
+      ? parseBody(request.body, contentTypeOf(given).endsWith('yaml'))
+      : null;
+  if (typeof parsed === 'string') return refuse(badRequest(unreadable(given, expected) + parsed));
+  const flight = parsed === null ? given : { ...given, parsed };
+  if (info.verb === 'patch') return { event: 'PASSED', flight };
+  const body = bodyOf(flight);
   if (!isFields(body))
     return refuse(
       badRequest(`the object provided is unrecognized (must be of type ${expected.kind})`),
@@ -71,6 +71,20 @@ export function decodeBody(_turn: ServerTurn, flight: InFlight): Verdict {
     event: 'PASSED',
     flight: { ...flight, ...read, object: read.object, sent: read.object, info: asked },
   };
+}
+
+function bodyOf({ parsed, request }: InFlight): unknown {
+  return parsed === undefined ? request.body : parsed.value;
+}
+
+/** What stands before a parser's own words. */
+function unreadable(flight: InFlight, { kind }: Expected): string {
+  const type = contentTypeOf(flight);
+  if (isApply(flight)) return 'error decoding YAML: error converting YAML to JSON: ';
+  if (flight.info.verb === 'patch')
+    return type.includes('strategic') ? '' : 'error decoding patch: ';
+  const how = type.endsWith('yaml') ? '' : "couldn't get version/kind; json parse error: ";
+  return `the object provided is unrecognized (must be of type ${kind}): ${how}`;
 }
 
 type Expected = Pick<Kind, 'apiVersion' | 'kind'>;
@@ -99,21 +113,30 @@ function versionError(body: Readonly<Record<string, unknown>>, expected: Expecte
 interface Typed {
   readonly object: KubeObject | Status;
   readonly warnings: readonly string[];
+  /** Of an apply, which settles them itself. */
+  readonly owners?: Entries;
 }
 
 /** Takes what its type knows; what it does not know is refused, warned of or ignored, as the client wants it. */
-function typed({ info, warnings }: InFlight, { apiVersion, kind }: Expected, body: unknown): Typed {
-  const { value, unknown, error } = decodeAs(kind, body);
-  const version = apiVersion.replace(/^.*\//, '');
-  const refused = (why: string): Typed => ({
-    object: badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`),
-    warnings,
-  });
-  if (error !== '') return refused(error);
-  const said = unknown.map((path) => `unknown field "${path}"`);
+function typed(
+  { info, warnings, parsed }: InFlight,
+  { apiVersion, kind }: Expected,
+  body: unknown,
+  refusal = (why: string) => {
+    const version = apiVersion.replace(/^.*\//, '');
+    return badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`);
+  },
+  doubts = parsed?.doubts ?? [],
+): Typed {
+  // An empty list clears the owners as an empty entry does, but would not outlive decoding.
+  const isCleared = isSameJson(fieldsIn(fieldsIn(body).metadata).managedFields, []);
+  const whole = isCleared ? mergePatched(body, { metadata: { managedFields: [{}] } }) : body;
+  const { value, unknown, error } = decodeAs(kind, whole);
+  if (error !== '') return { object: refusal(error), warnings };
+  const said = [...doubts, ...unknown.map((path) => `unknown field "${path}"`)];
   const { fieldValidation = 'Warn' } = info.query;
   if (said.length > 0 && fieldValidation === 'Strict')
-    return refused(`strict decoding error: ${said.join(', ')}`);
+    return { object: refusal(`strict decoding error: ${strictText(said)}`), warnings };
   const read = value as KubeObject; // of that type
   const object = read.metadata === undefined ? { ...read, metadata: {} as ObjectMeta } : read;
   const isNamed = object.apiVersion === apiVersion && object.kind === kind;
@@ -166,6 +189,7 @@ export function intend(turn: ServerTurn, flight: InFlight): Verdict {
     askEtcd(turn, rangeOf({ key, end: '' }), 'object', request.id);
     return WAITS;
   }
+  if (isApply(flight) && info.subresource === '') return createByApply(turn, flight, kind);
   if (info.verb !== 'update' || info.subresource !== '' || !kind.isCreatedByUpdate)
     return refuse(notFound(kind, info.name));
   // Who names a uid means an object that has gone, and no new one.
@@ -175,13 +199,26 @@ export function intend(turn: ServerTurn, flight: InFlight): Verdict {
   return stale === null ? create(turn, flight, kind) : refuse(stale);
 }
 
+function createByApply(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
+  const { object, warnings, owners } = appliedTo(turn, flight, null, null);
+  if (isStatus(object)) return refuse(object);
+  const { name } = flight.info;
+  const { uid } = object.metadata;
+  const gone = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
+  if (uid) return refuse(conflict(kind, name, gone));
+  const wrong = object.metadata.name
+    ? nameError(flight, object)
+    : `the name of the object (${name} based on URL) was undeterminable: name must be provided`;
+  if (wrong !== '') return refuse(badRequest(wrong));
+  return create(turn, { ...flight, sent: object, warnings }, kind, owners);
+}
+
 /** Names that were drawn are drawn again so often (store.go, maxNameGenerationCreateAttempts). */
 const DRAWN_MOST = 8;
 
-function create(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
-  const { info, existing, tries, request } = flight;
-  const given = (request.body as KubeObject | undefined)?.metadata;
-  // As it was sent: a name may be null there.
+function create(turn: ServerTurn, flight: InFlight, kind: Kind, owners?: Entries): Verdict {
+  const { info, existing, tries } = flight;
+  const given = flight.sent?.metadata;
   const [generateName, name] = [given?.generateName ?? '', given?.name ?? info.name];
   const isDrawn = name === '' && generateName !== '';
   if (existing !== null && (!isDrawn || tries >= DRAWN_MOST)) {
@@ -202,29 +239,43 @@ function create(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   };
   const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...wanted } = body.metadata;
   const metadata = { ...wanted, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
-  const asked = admitted(turn, { ...flight, existing: null }, { ...body, metadata }, null);
+  const asked = admitted(turn, { ...flight, existing: null }, { ...body, metadata }, null, owners);
   if ('event' in asked) return asked;
   const named = { ...asked.object, metadata: { ...asked.object.metadata, ...own } };
   // Some defaults are made of the name.
   return prepared(
-    asked.flight,
+    asked,
     kind.created(isDrawn && !kind.isNamespaced ? kind.defaulted(named) : named),
   );
 }
 
 /** What defaults and mutating admission make of what was asked for. */
-function admitted(turn: ServerTurn, from: InFlight, asked: KubeObject, before: KubeObject | null) {
+function admitted(
+  turn: ServerTurn,
+  from: InFlight,
+  asked: KubeObject,
+  before: KubeObject | null,
+  settled?: Entries,
+) {
   const { kind, info, paused } = from;
   const object = info.subresource === '' ? (kind as Kind).defaulted(asked) : asked;
   const mutations = [{ by: 'request', object: asked }];
   const flight = paused === null ? mutatedBy({ ...from, mutations }, 'defaults', object) : from;
   const result = mutate(turn, flight, { object, before });
-  return 'event' in result ? result : { flight: result.flight, object: result.object ?? object };
+  if ('event' in result) return result;
+  // A writer owns his defaults, but nothing that admission adds.
+  const owners =
+    settled ?? ownersAfter(turn, from, { before: from.existing, live: before, wanted: object });
+  return { flight: result.flight, object: result.object ?? object, owners };
 }
 
 /** The kind's own rules have had the last word. */
-function prepared(flight: InFlight, object: KubeObject): Verdict {
-  return { event: 'PASSED', flight: { ...mutatedBy(flight, 'strategy', object), object } };
+function prepared(
+  { flight, owners }: { flight: InFlight; owners: Entries },
+  made: KubeObject,
+): Verdict {
+  const object = withOwners(made, owners, flight.existing);
+  return { event: 'PASSED', flight: { ...mutatedBy(flight, 'strategy', made), object } };
 }
 
 function change(turn: ServerTurn, from: InFlight, kind: Kind, before: KubeObject): Verdict {
@@ -251,7 +302,7 @@ function change(turn: ServerTurn, from: InFlight, kind: Kind, before: KubeObject
     isRenewed && kind.renewed?.(object, before) === true
       ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
       : object;
-  return prepared(flight, counted);
+  return prepared(wished, counted);
 }
 
 /** What of a change its endpoint may write. */
@@ -322,6 +373,9 @@ function versionRefusal(
   const { resourceVersion = '', uid = '' } = wanted.metadata;
   const { name } = metadata;
   if (uid !== '' && uid !== metadata.uid) {
+    // A patch has no preconditions: it is told that it would change the uid.
+    if (info.verb === 'patch')
+      return invalid(kind, name, [invalidValue('metadata.uid', uid, 'field is immutable')]);
     const key = registryKey(kind, info.namespace, info.name);
     const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
     return conflict(
@@ -346,49 +400,82 @@ function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject
   const isScale = info.subresource === 'scale';
   const isBinding = info.subresource === 'binding';
   const shown = isScale ? scaleOf(before) : before;
-  const { object, warnings } =
-    info.verb === 'patch'
+  const { object, warnings, owners }: Typed = isApply(flight)
+    ? appliedTo(turn, flight, before, shown)
+    : info.verb === 'patch'
       ? patched(flight, isScale ? SCALE : kind, shown)
       : { object: sent as KubeObject, warnings: flight.warnings }; // decoded before
   if (isStatus(object)) return refuse(object);
   const wrong = nameError(flight, object);
   if (wrong !== '') return refuse(badRequest(wrong));
-  const asked = admitted(turn, { ...flight, warnings }, object, isBinding ? null : shown);
+  // Nobody owns what a binding writes.
+  const settled = isBinding ? (before.metadata.managedFields ?? []) : owners;
+  const asked = admitted(turn, { ...flight, warnings }, object, isBinding ? null : shown, settled);
   if ('event' in asked) return asked;
   if (isBinding) return { ...asked, object: bound(turn, flight, before as Pod) };
   return isScale ? { ...asked, object: scaled(asked.object, before) } : asked;
 }
 
+function appliedTo(
+  turn: ServerTurn,
+  flight: InFlight,
+  before: KubeObject | null,
+  live: KubeObject | null,
+): Typed {
+  const { warnings, parsed, info } = flight;
+  const wanted = bodyOf(flight) ?? {};
+  const refused = (why: string): Typed => ({ object: badRequest(why), warnings });
+  if (!isFields(wanted))
+    return refused(
+      `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${Array.isArray(wanted) ? 'array' : typeof wanted} into Go value of type map[string]interface {}`,
+    );
+  const result = applied(turn, flight, { before, live, wanted });
+  if (!('owners' in result)) return { object: result, warnings };
+  if (parsed?.doubts.length && info.query.fieldValidation === 'Strict')
+    return refused(
+      `error strict decoding YAML: error converting YAML to JSON: ${strictText(parsed.doubts)}`,
+    );
+  const { value, owners } = result;
+  const refusal = (why: string) => unconvertible(value, ofConverter(why));
+  return { ...typed(flight, expectedBy(flight), value, refusal), owners };
+}
+
+/** What is merged as maps is converted and not decoded, which has other words for a number (runtime/converter.go). */
+function ofConverter(why: string): string {
+  const [, digits, type] =
+    /^json: cannot unmarshal number (\S+ )?into .* of type (string|int\d+)$/.exec(why) ?? [];
+  return type === undefined ? why : `cannot convert ${digits ? 'float64' : 'int64'} to ${type}`;
+}
+
+/** endpoints/handlers/patch.go. */
 function patched(flight: InFlight, expected: Expected, before: KubeObject): Typed {
-  const { request, warnings, info } = flight;
-  const { body } = request;
+  const body = bodyOf(flight);
   const type = contentTypeOf(flight);
-  const refused = (object: Status): Typed => ({ object, warnings });
+  const refused = (object: Status): Typed => ({ object, warnings: flight.warnings });
+  const wrong = (shown: string, why: string) =>
+    invalid({ apiVersion: '', kind: '' }, '', [invalidValue('patch', shown, why)]);
+  const decoded = (value: unknown, doubts?: readonly string[]) =>
+    typed(flight, expected, value, (why) => wrong(canonicalJson(value), why), doubts);
   if (type === 'application/json-patch+json') {
     if (!Array.isArray(body))
       return refused(
         badRequest('json: cannot unmarshal object into Go value of type jsonpatch.Patch'),
       );
     const { value, error } = jsonPatched(before, body);
-    return error === '' ? typed(flight, expected, value) : refused(REJECTED);
+    if (error !== '') return refused(REJECTED);
+    const unknown = body.flatMap((one, i) =>
+      Object.keys(fieldsIn(one))
+        .filter((name) => !['op', 'path', 'from', 'value'].includes(name))
+        .map((name) => `unknown field "[${i}].${name}"`),
+    );
+    const doubts = [...(flight.parsed?.doubts ?? []), ...unknown].map((one) => `json patch ${one}`);
+    return decoded(value, doubts);
   }
   if (!isFields(body)) return refused(badRequest('error decoding patch: json: cannot unmarshal'));
-  const { value, error } =
-    type === 'application/merge-patch+json'
-      ? { value: mergePatched(before, body), error: '' }
-      : strategicPatched(expected.kind, before, body);
+  if (type === 'application/merge-patch+json') return decoded(mergePatched(before, body));
+  const { value, error } = strategicPatched(expected.kind, before, body);
   if (error !== '') return refused(unknownError(error));
-  const read = typed(flight, expected, value);
-  // Of a patch the server says it in another way (endpoints/handlers/patch.go).
-  if (!isStatus(read.object) || info.query.fieldValidation !== 'Strict') return read;
-  const [, why = ''] = /(strict decoding error: .*)$/.exec(read.object.message ?? '') ?? [];
-  return why === ''
-    ? read
-    : refused(
-        invalid({ apiVersion: '', kind: '' }, '', [
-          invalidValue('patch', JSON.stringify(body), why),
-        ]),
-      );
+  return typed(flight, expected, value, (why) => wrong(printed(body), ofConverter(why)));
 }
 
 export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
@@ -408,7 +495,7 @@ export function store(turn: ServerTurn, flight: InFlight): Verdict {
   const { object, existing, request, info } = flight;
   const kind = flight.kind as Kind; // routing has found it
   const isNew = existing === null;
-  const resourceVersion = (request.body as KubeObject | undefined)?.metadata?.resourceVersion ?? '';
+  const resourceVersion = flight.sent?.metadata.resourceVersion ?? '';
   if (info.verb === 'create' && isNew && resourceVersion !== '' && resourceVersion !== '0')
     return refuse(unknownError('resourceVersion should not be set on objects to be created'));
   // Nothing to change: nothing is written, and no revision is spent.

@@ -5,6 +5,7 @@ import type { Ask } from '../../../kube/client/apiClient';
 import type { KubeList, KubeObject, Node } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
+import { annotationOf, LAST_APPLIED } from '../../apiserver/sim/fields/managers';
 import { isFields } from '../../apiserver/sim/patching';
 import { groupOf } from '../../apiserver/sim/status';
 import type { Heard, Manifest, Named, Order } from '../types';
@@ -63,7 +64,6 @@ function* ask(request: Ask): Generator<Wish, Heard, Heard> {
   return yield { kind: 'answer', ask: request };
 }
 
-export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 const MANAGER = 'fieldManager=kubectl-client-side-apply&fieldValidation=Strict';
 /** A conflict is tried again so often; from the second time on after a second (patcher.go). */
 const RETRIES = 5;
@@ -175,16 +175,11 @@ function withNamespace(manifest: Manifest, { isNamespaced }: Kind): KubeObject {
 function withLastApplied(object: KubeObject): KubeObject {
   const { [LAST_APPLIED]: _, ...annotations } = object.metadata.annotations ?? {};
   const plain = { ...object, metadata: { ...object.metadata, annotations } };
-  const text = `${canonicalJson(plain).replace(/[<>&]/g, escaped)}\n`;
+  const text = annotationOf(plain);
   return {
     ...object,
     metadata: { ...object.metadata, annotations: { ...annotations, [LAST_APPLIED]: text } },
   };
-}
-
-/** Go writes these letters so in JSON. */
-function escaped(letter: string): string {
-  return `\\u00${letter.charCodeAt(0).toString(16)}`;
 }
 
 function lastAppliedOf({ metadata }: KubeObject): Fields | null {

@@ -1,5 +1,5 @@
 import type { ApiResponse, WatchedChange } from '../../../../src/kube/api';
-import type { KubeList, Status } from '../../../../src/kube/types';
+import type { KubeList, KubeObject, Status } from '../../../../src/kube/types';
 import type { CaseFailure } from '../types';
 
 /** What the vectors' README says of `expect`: every field that is given must hold. */
@@ -18,6 +18,7 @@ export interface Expected {
   readonly itemNames?: readonly string[];
   readonly remainingItemCount?: number;
   readonly continueSet?: boolean;
+  readonly managers?: readonly unknown[];
   readonly events?: readonly object[];
   readonly table?: {
     readonly columns: readonly (readonly [string, string, number])[];
@@ -84,6 +85,16 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
     ['remainingItemCount', list?.metadata?.remainingItemCount],
     ['continueSet', (list?.metadata?.continue ?? '') !== ''],
     ['events', heard.events],
+    [
+      'managers',
+      (heard.body as KubeObject | null)?.metadata?.managedFields?.map(
+        ({ manager, operation, fieldsV1 }) => [
+          manager,
+          operation,
+          Object.keys(fieldsV1['f:data'] ?? fieldsV1['f:spec'] ?? {}),
+        ],
+      ),
+    ],
     [
       'table',
       {

@@ -33,6 +33,7 @@ interface ApiCase extends Step {
 /** Files whose rules are modelled. */
 const TOPICS = new Set([
   'admission',
+  'apply',
   'cors',
   'crud',
   'defaulting',

@@ -83,7 +83,7 @@ export class Conversation {
       (resolve) => {
         const lose = () => resolve({ code: 0, body: { message: 'no answer' } });
         live.request(
-          { do: 'request', method: 'POST', path, body: object, headers: {} },
+          { do: 'request', method: 'POST', path, body: object, headers: { 'user-agent': '' } },
           { hearAnswer: resolve, hearStream: () => {}, lose },
         );
         this.pace.stir();

@@ -40,8 +40,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
   PodSecurity: /PodSecurity\b/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
-  'server-side apply': /--server-side/,
-  'field managers': /managedFields:/,
   ServiceAccount: /kube-root-ca\.crt +1/,
 };
 
@@ -51,7 +49,7 @@ const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 
 /** What these leave undone, everything behind it would show. */
-const LASTING: ReadonlySet<string> = new Set(['helm', 'PodSecurity', 'server-side apply']);
+const LASTING: ReadonlySet<string> = new Set(['helm', 'PodSecurity']);
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
