@@ -1,5 +1,5 @@
 import type { Status, StatusCause } from '../../../kube/types';
-import { forbiddenField, invalidValue, required, tooLong, unsupported } from '../kinds/causes';
+import { forbiddenField, invalidValue, required, unsupported } from '../kinds/causes';
 import type { InFlight } from '../types';
 import { isFields } from './patching';
 import { failure, invalid } from './status';
@@ -96,7 +96,7 @@ function managerCauses(flight: InFlight): StatusCause[] {
   } else if (force !== undefined && flight.info.verb === 'patch')
     causes.push(forbiddenField('force', 'may not be specified for non-apply patch'));
   if (name === '') return causes;
-  if (name.length > 128) causes.push(tooLong('fieldManager', 128));
+  if (name.length > 128) causes.push({ reason: 'FieldValueTooLong', message: 'Too long: may not be more than 128 bytes', field: 'fieldManager' });
   for (const { 0: letter, index } of name.matchAll(/\p{C}/gu)) {
     const code = letter.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
     causes.push(
