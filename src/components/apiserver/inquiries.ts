@@ -13,6 +13,7 @@ import { KINDS } from './kinds';
 import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
 import { decode } from './sim/etcd';
+import { withOwners } from './sim/fields/managers';
 import { agesAt } from './sim/table';
 
 /** Who has made an object, and who ends it. */
@@ -25,7 +26,7 @@ type Reason = ReasonOf<ReasonCode>;
 export interface ObjectAnswer {
   /** As its view is called. */
   readonly id: string;
-  /** As it lies in etcd; null = it is not there. */
+  /** As it lies in etcd, but for `managedFields`, which kubectl hides too; null = it is not there. */
   readonly object: KubeObject | null;
   /** Its line of `kubectl get -o wide`, by the names of the columns. */
   readonly facts: readonly { readonly name: string; readonly value: string }[];
@@ -69,7 +70,7 @@ function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAn
   const columns = object === null ? [] : kind.columns.filter(({ name }) => name !== 'Name');
   return {
     id,
-    object,
+    object: object && withOwners(object, [], null),
     facts: columns.map(({ name, cell }) => ({
       name,
       value: String(cell(object as KubeObject, since)), // without it there are no columns

@@ -36,6 +36,10 @@ type Task =
       readonly objects: readonly Manifest[];
       /** The file's name, as errors quote it. */
       readonly file: string;
+      /** `--server-side`, `--field-manager`, `--force-conflicts`. */
+      readonly serverSide?: boolean | undefined;
+      readonly manager?: string | undefined;
+      readonly force?: boolean | undefined;
     }
   | {
       readonly verb: 'delete';

@@ -72,7 +72,7 @@ export function lineOf(order: Order): string {
 function taskOf(order: Order): string {
   switch (order.verb) {
     case 'apply':
-      return `kubectl apply -f ${order.file === STDIN ? '-' : order.file}`;
+      return `kubectl apply ${flagsOf(order)}-f ${order.file === STDIN ? '-' : order.file}`;
     case 'cordon':
     case 'uncordon':
       return `kubectl ${order.verb} ${order.node}`;
@@ -87,6 +87,19 @@ function taskOf(order: Order): string {
       return `kubectl delete ${wordsOf(order.object)}${grace}${gracePeriod === 0 ? ' --force' : ''}`;
     }
   }
+}
+
+function flagsOf({
+  serverSide,
+  manager,
+  force,
+}: Pick<Extract<Order, { verb: 'apply' }>, 'serverSide' | 'manager' | 'force'>) {
+  const flags = [
+    serverSide && 'server-side',
+    manager && `field-manager=${manager}`,
+    force && 'force-conflicts',
+  ];
+  return flags.map((flag) => (flag ? `--${flag} ` : '')).join('');
 }
 
 function wordsOf({ type, name, namespace, selector, first }: Named): string {
@@ -140,7 +153,8 @@ function told({ object, selector, first }: NamedFields): string {
 
 const apply = verb('apply', {
   on: 'kubernetes',
-  about: 'kubectl apply: creates objects, or changes them to what their manifests say.',
+  about:
+    'kubectl apply: creates objects, or changes them to what their manifests say. With `serverSide` the API server merges, and refuses to change a field that another `manager` owns, unless by `force`.',
   example: {
     objects: [
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'mode' }, data: { a: 'b' } },
@@ -148,10 +162,34 @@ const apply = verb('apply', {
   },
   fields: {
     objects: v.pipe(manifests, v.minLength(1, 'write at least one manifest')),
+    serverSide: v.optional(v.boolean('write true or false')),
+    manager: v.optional(
+      v.pipe(v.string('write a name'), v.regex(/^[!-~]{1,128}$/, 'write a name such as ann')),
+    ),
+    force: v.optional(v.boolean('write true or false')),
     by: speaker,
   },
-  direct: ({ objects, by }) => run({ verb: 'apply', objects, file: STDIN }, by),
-  label: ({ objects }) => `kubectl apply ${namesOf(objects)}`,
+  refuses: ({ force, serverSide }) =>
+    force && !serverSide
+      ? {
+          field: 'force',
+          message: '--force-conflicts only works with --server-side',
+          remedy: 'write serverSide: true',
+        }
+      : null,
+  direct: ({ objects, serverSide, manager, force, by }) =>
+    run(
+      {
+        verb: 'apply',
+        objects,
+        file: STDIN,
+        ...(serverSide && { serverSide }),
+        ...(manager && { manager }),
+        ...(force && { force }),
+      },
+      by,
+    ),
+  label: (action) => `kubectl apply ${flagsOf(action)}${namesOf(action.objects)}`,
   words: {
     en: ({ objects }) => `apply ${namesOf(objects)}`,
     ko: ({ objects }) => `${namesOf(objects)} 적용`,

@@ -13,7 +13,7 @@ export async function fetchYaml(): Promise<void> {
 /** A text = why it cannot be read, in the words of this parser and not of Go's. */
 export function parseBody(text: string, isYaml: boolean): ParsedBody | string {
   try {
-    return isYaml ? parseYaml(text) : { value: JSON.parse(text), doubts: duplicatesIn(text) };
+    return isYaml ? parseYaml(text) : { value: JSON.parse(text), doubts: doubtsIn(text) };
   } catch (error) {
     if (isYaml) return `yaml: ${(error as Error).message}`;
     // Engines word it differently, and a run is the same in all of them.
@@ -28,8 +28,8 @@ export function parseBody(text: string, isYaml: boolean): ParsedBody | string {
 const STRINGS = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 const TOKENS = new RegExp(`(${STRINGS.source})\\s*(:)?|[{}[\\],]`, 'g');
 
-/** Of JSON that is known to be whole (sigs.k8s.io/json). */
-function duplicatesIn(text: string): string[] {
+/** Of JSON that is known to be whole, in the order of the text (sigs.k8s.io/json); `unknown` = paths that its type has not. */
+export function doubtsIn(text: string, unknown: readonly string[] = []): string[] {
   const found = new Set<string>();
   const open: { at: string | number; readonly seen: Set<string> }[] = [];
   for (const [token, quoted = '', colon] of text.matchAll(TOKENS)) {
@@ -40,9 +40,11 @@ function duplicatesIn(text: string): string[] {
     else if (colon !== undefined && inner !== undefined) {
       const name: string = JSON.parse(quoted);
       inner.at = name;
-      if (inner.seen.has(name)) {
-        const path = open.map(({ at }) => (typeof at === 'number' ? `[${at}]` : `.${at}`));
-        found.add(`duplicate field "${path.join('').replace(/^\./, '')}"`);
+      if (inner.seen.has(name) || unknown.length > 0) {
+        const steps = open.map(({ at }) => (typeof at === 'number' ? `[${at}]` : `.${at}`));
+        const path = steps.join('').replace(/^\./, '');
+        if (unknown.includes(path)) found.add(`unknown field "${path}"`);
+        else if (inner.seen.has(name)) found.add(`duplicate field "${path}"`);
       }
       inner.seen.add(name);
     }

@@ -7,7 +7,7 @@ import { isRead } from '../../etcd/sim/answers';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/sim/errors';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
-import { type PackedEntry, packEntry, unpackEntry } from './fields/sets';
+import { packEntry, unpackEntry } from './fields/sets';
 
 /** The API server as a client of etcd (etcd client/v3): a connection, what is asked over it, and objects as values. */
 
@@ -250,7 +250,7 @@ export function decode(kv: KeyValue): KubeObject {
 
 function parse(value: string): KubeObject {
   const object = JSON.parse(value);
-  const packed: readonly PackedEntry[] | undefined = object.metadata?.managedFields;
+  const packed: readonly string[] | undefined = object.metadata?.managedFields;
   if (packed !== undefined) object.metadata.managedFields = packed.map(unpackEntry);
   return object;
 }

@@ -136,6 +136,11 @@ function mergedList(
     key === '' ? a === b : isSameJson(fieldsOr(a)[key], fieldsOr(b)[key]);
   const isWhole = patch.some((one) => isFields(one) && one[DIRECTIVE] === 'replace');
   if (isWhole) return patch.filter((one) => !(isFields(one) && one[DIRECTIVE] === 'replace'));
+  // Where there is no list yet nothing is merged, not even two items of one key.
+  if (before === undefined && order === undefined)
+    return patch
+      .filter((one) => fieldsOr(one)[DIRECTIVE] === undefined)
+      .map((one) => (isFields(one) ? mergedMap(itemType(type, field), {}, one, merging) : one));
   let items = [...live];
   for (const one of patch) {
     const at = items.findIndex((item) => isSame(item, one));

@@ -45,7 +45,11 @@ function detailsOf(
   what = kind.resource ?? '',
 ): Details {
   const group = groupOf(kind.apiVersion);
-  return { ...(name !== '' && { name }), ...(group !== '' && { group }), kind: what };
+  return {
+    ...(name !== '' && { name }),
+    ...(group !== '' && { group }),
+    ...(what !== '' && { kind: what }),
+  };
 }
 
 export function notFound(kind: Named, name: string): Status {

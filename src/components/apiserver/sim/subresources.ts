@@ -64,19 +64,22 @@ export function scaled(wanted: KubeObject, before: KubeObject): KubeObject | Sta
   };
 }
 
+/** Younger kinds let no metadata at all come with a status. */
+export function writesStatusAlone({ apiVersion }: Kind): boolean {
+  return apiVersion.includes('.') && !apiVersion.startsWith('networking.k8s.io/');
+}
+
 /** Nothing but the status, and what of the metadata its writers need. */
 export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): KubeObject {
-  const { labels, ownerReferences } = before.metadata;
-  const { labels: _, ownerReferences: __, ...metadata } = wanted.metadata;
-  // Old kubelets corrupt owners; a controller never means to change labels (deployment/strategy.go, pod/strategy.go).
-  const kept =
-    kind.kind === 'Node'
+  // Old kubelets corrupt owners; a controller never means to change labels (pod/strategy.go, deployment/strategy.go).
+  const fixed = kind.kind === 'Pod' ? 'ownerReferences' : 'labels';
+  const { [fixed]: asked, ...metadata } = wanted.metadata;
+  const old = before.metadata[fixed];
+  const kept = writesStatusAlone(kind)
+    ? before.metadata
+    : asked === old || !['Pod', 'Deployment'].includes(kind.kind)
       ? wanted.metadata
-      : {
-          ...metadata,
-          ...(labels !== undefined && { labels }),
-          ...(ownerReferences !== undefined && { ownerReferences }),
-        };
+      : { ...metadata, ...(old !== undefined && { [fixed]: old }) };
   const status = fieldOf(wanted, 'status') ?? {};
   const { qosClass } = (fieldOf(before, 'status') ?? {}) as Pod['status'];
   return {

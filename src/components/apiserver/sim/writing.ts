@@ -8,7 +8,7 @@ import { metadataCauses } from '../kinds/metadataRules';
 import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
-import { parseBody, strictText } from './bodyText';
+import { doubtsIn, parseBody, strictText } from './bodyText';
 import { decodeAs } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
@@ -119,7 +119,7 @@ interface Typed {
 
 /** Takes what its type knows; what it does not know is refused, warned of or ignored, as the client wants it. */
 function typed(
-  { info, warnings, parsed }: InFlight,
+  { info, warnings, parsed, request }: InFlight,
   { apiVersion, kind }: Expected,
   body: unknown,
   refusal = (why: string) => {
@@ -133,7 +133,10 @@ function typed(
   const whole = isCleared ? mergePatched(body, { metadata: { managedFields: [{}] } }) : body;
   const { value, unknown, error } = decodeAs(kind, whole);
   if (error !== '') return { object: refusal(error), warnings };
-  const said = [...doubts, ...unknown.map((path) => `unknown field "${path}"`)];
+  const isOneText = info.verb !== 'patch' && doubts[0]?.startsWith('duplicate');
+  const said = isOneText
+    ? doubtsIn(String(request.body), unknown)
+    : [...doubts, ...unknown.map((path) => `unknown field "${path}"`)];
   const { fieldValidation = 'Warn' } = info.query;
   if (said.length > 0 && fieldValidation === 'Strict')
     return { object: refusal(`strict decoding error: ${strictText(said)}`), warnings };

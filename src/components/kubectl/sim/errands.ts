@@ -6,6 +6,7 @@ import type { KubeList, KubeObject, Node } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
 import { annotationOf, LAST_APPLIED } from '../../apiserver/sim/fields/managers';
+import { type Paths, union } from '../../apiserver/sim/fields/sets';
 import { isFields } from '../../apiserver/sim/patching';
 import { groupOf } from '../../apiserver/sim/status';
 import type { Heard, Manifest, Named, Order } from '../types';
@@ -34,7 +35,7 @@ export interface Terminal {
 export function errandOf(order: Order, position: number, terminal: Terminal): Errand | null {
   if (order.verb === 'apply') {
     const manifest = order.objects[position];
-    return manifest === undefined ? null : applyAll(terminal, itemsOf(manifest), order.file);
+    return manifest === undefined ? null : applyAll(terminal, itemsOf(manifest), order);
   }
   if (position > 0) return null;
   switch (order.verb) {
@@ -50,8 +51,10 @@ export function errandOf(order: Order, position: number, terminal: Terminal): Er
   }
 }
 
-function* applyAll(terminal: Terminal, manifests: readonly Manifest[], file: string): Errand {
-  for (const manifest of manifests) yield* apply(terminal, manifest, file);
+type Applying = Extract<Order, { verb: 'apply' }>;
+
+function* applyAll(terminal: Terminal, manifests: readonly Manifest[], order: Applying): Errand {
+  for (const manifest of manifests) yield* apply(terminal, manifest, order);
 }
 
 /** `kubectl get -o yaml` writes several objects as one List. */
@@ -64,12 +67,20 @@ function* ask(request: Ask): Generator<Wish, Heard, Heard> {
   return yield { kind: 'answer', ask: request };
 }
 
-const MANAGER = 'fieldManager=kubectl-client-side-apply&fieldValidation=Strict';
+function queryOf(manager: string): string {
+  return `fieldManager=${encodeURIComponent(manager)}&fieldValidation=Strict`;
+}
+
 /** A conflict is tried again so often; from the second time on after a second (patcher.go). */
 const RETRIES = 5;
 const BACK_OFF = 1_000_000;
 
-function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
+function* apply(terminal: Terminal, manifest: Manifest, order: Applying): Errand {
+  const {
+    file,
+    serverSide,
+    manager = serverSide ? 'kubectl' : 'kubectl-client-side-apply',
+  } = order;
   const kind = kindOfManifest(terminal, manifest, file);
   if (kind === null) return;
   const object = withNamespace(manifest, kind);
@@ -88,12 +99,21 @@ function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
     return;
   }
   const path = pathOf(kind, { namespace, name });
+  if (serverSide) {
+    const isDone = yield* applyAtServer(terminal, object, {
+      path,
+      manager,
+      force: order.force ?? false,
+    });
+    if (isDone) terminal.print(`${nameOf(kind, name)} serverside-applied`);
+    return;
+  }
   let seen = yield* ask({ method: 'GET', path });
   const wanted = withLastApplied(object);
   if (seen.code === 404) {
     const created = yield* ask({
       method: 'POST',
-      path: `${pathOf(kind, { namespace })}?${MANAGER}`,
+      path: `${pathOf(kind, { namespace })}?${queryOf(manager)}`,
       body: wanted,
     });
     const context = `error when creating ${JSON.stringify(file)}`;
@@ -116,7 +136,7 @@ function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
     }
     const done = yield* ask({
       method: 'PATCH',
-      path: `${path}?${MANAGER}`,
+      path: `${path}?${queryOf(manager)}`,
       headers: STRATEGIC,
       body: patch,
     });
@@ -132,6 +152,86 @@ function* apply(terminal: Terminal, manifest: Manifest, file: string): Errand {
       return;
     }
   }
+}
+
+const ADVICE = `Please review the fields above--they currently have other managers. Here
+are the ways you can resolve this warning:
+* If you intend to manage all of these fields, please re-run the apply
+  command with the \`--force-conflicts\` flag.
+* If you do not intend to manage all of the fields, please edit your
+  manifest to remove references to the fields that should keep their
+  current managers.
+* You may co-own fields by updating your manifest to match the existing
+  value; in this case, you'll become the manager if the other manager(s)
+  stop managing the field (remove it from their configuration).
+See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
+
+/**
+ * One request; four for what was applied on the client's side before. Then the fields of that old self become its own,
+ * or none of them could ever be dropped from the file (apply.go, migrateToSSAIfNecessary).
+ */
+function* applyAtServer(
+  terminal: Terminal,
+  object: KubeObject,
+  { path, manager, force }: { path: string; manager: string; force: boolean },
+): Generator<Wish, boolean, Heard> {
+  const patch = (type: string, query: string, body: object) =>
+    ask({
+      method: 'PATCH',
+      path: `${path}?${query}`,
+      headers: { 'content-type': `application/${type}` },
+      body,
+    });
+  const applyAs = (who: string, body: object) =>
+    patch('apply-patch+yaml', `${queryOf(who)}&force=${force}`, body);
+  let heard = yield* applyAs(manager, object);
+  if (heard.code === 409) terminal.fail(ownWords(`${heard.error}\n${ADVICE}`));
+  if (heard.code === 409 || !hasGoneWell(terminal, heard)) return false;
+
+  const { apiVersion, kind, metadata } = heard.body as KubeObject;
+  const text = metadata.annotations?.[LAST_APPLIED];
+  if (text !== undefined && annotators(metadata, 'Apply').length === 0)
+    heard = yield* applyAs('kubectl-last-applied', {
+      apiVersion,
+      kind,
+      metadata: { name: metadata.name, annotations: { [LAST_APPLIED]: text } },
+    });
+  for (let tries = 0; tries < RETRIES && heard.error === ''; tries += 1) {
+    const now = (heard.body as KubeObject).metadata;
+    const old = annotators(now, 'Update');
+    if (old.length === 0) break;
+    const all = now.managedFields ?? [];
+    const own = all.filter(
+      (one) => one.manager === manager && one.operation === 'Apply' && !one.subresource,
+    );
+    const joined = [...own, ...old];
+    const fieldsV1 = joined.reduce<Paths>((set, one) => union(set, one.fieldsV1), undefined);
+    const value = [
+      ...all.filter((one) => !joined.includes(one)),
+      { ...joined[0], manager, operation: 'Apply', fieldsV1 },
+    ];
+    heard = yield* patch('json-patch+json', queryOf(manager), [
+      { op: 'replace', path: '/metadata/managedFields', value },
+      { op: 'replace', path: '/metadata/resourceVersion', value: now.resourceVersion },
+    ]);
+    if (heard.code === 409) heard = yield* ask({ method: 'GET', path });
+    else if (heard.error === '') heard = yield* applyAs(manager, object);
+  }
+  if (heard.error !== '')
+    terminal.print(
+      `Warning: server rejected managed fields migration to Server-Side Apply. This is non-fatal and will be retried next time you apply. Error: ${heard.error}`,
+    );
+  return true;
+}
+
+/** Those who own the annotation of client-side apply. */
+function annotators({ managedFields = [] }: KubeObject['metadata'], by: 'Apply' | 'Update') {
+  return managedFields.filter(
+    ({ operation, subresource, fieldsV1 }) =>
+      operation === by &&
+      !subresource &&
+      fieldsV1['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED}`],
+  );
 }
 
 const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
@@ -33,14 +33,20 @@ export class Conversation {
   private constructor(
     private readonly session: Session,
     private readonly pace: PatientPace,
-    private readonly kubectl: string,
+    clients: readonly string[],
   ) {
     mkdirSync(join(this.folder, 'home'));
+    // Beside a kubectl that will do there may lie a helm that will not.
+    for (const path of clients)
+      symlinkSync(resolve(path), join(this.folder, 'home', basename(path)));
     writeFileSync(join(this.folder, 'home', 'config'), kubeconfigOf(session));
   }
 
   /** With the objects that the recording began with. */
-  static async open(setup: readonly KubeObject[], kubectl: string): Promise<Conversation> {
+  static async open(
+    setup: readonly KubeObject[],
+    clients: readonly string[],
+  ): Promise<Conversation> {
     const pace = new PatientPace();
     const session = await openSession({
       document: documentOf(setup),
@@ -54,7 +60,7 @@ export class Conversation {
       onSent: () => pace.hearSent(),
     });
     if ('taken' in session) throw new Error('any free port will do');
-    const conversation = new Conversation(session, pace, kubectl);
+    const conversation = new Conversation(session, pace, clients);
     for (const object of setup) if (object.kind !== 'Node') await conversation.create(object);
     return conversation;
   }
@@ -120,7 +126,7 @@ export class Conversation {
     const child = spawn('bash', ['-c', step.run], {
       cwd: this.folder,
       env: {
-        PATH: [dirname(this.kubectl), process.env.PATH].join(delimiter),
+        PATH: [home, process.env.PATH].join(delimiter),
         HOME: home,
         KUBECONFIG: join(home, 'config'),
         TZ: 'UTC',

@@ -1,6 +1,6 @@
 import { KINDS as SERVED } from '../../../../src/components/apiserver/kinds';
 import type { KubeObject } from '../../../../src/kube/types';
-import { findKubectl } from '../../../support/kubectl';
+import { findHelm, findKubectl } from '../../../support/kubectl';
 import type { CaseFailure, Driver } from '../types';
 import { isSame, mannerOf, plain } from './compare';
 import { Conversation, type Said, type Step } from './conversation';
@@ -34,7 +34,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) /,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
-  helm: /\bhelm /,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
   'a kubelet in the recording':
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
@@ -49,7 +48,7 @@ const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 
 /** What these leave undone, everything behind it would show. */
-const LASTING: ReadonlySet<string> = new Set(['helm', 'PodSecurity']);
+const LASTING: ReadonlySet<string> = new Set(['PodSecurity']);
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
@@ -88,13 +87,16 @@ export function isRecording(file: unknown): file is Recording {
 /** Plays the steps of one conversation, one after the other, against one simulated cluster. */
 export function kubectlDriver(file: Recording): Driver {
   const { setup, steps } = file;
-  const kubectl = findKubectl();
+  const needsHelm = steps.some(({ run }) => run.startsWith('helm '));
+  const clients = [findKubectl(), ...(needsHelm ? [findHelm()] : [])];
+  const absent = clients.find((one) => 'missing' in one);
+  const paths = clients.flatMap((one) => ('path' in one ? one.path : []));
   const unknown = setup.map(({ kind }) => kind).find((kind) => !KINDS.has(kind));
   let conversation: Promise<Conversation> | null = null;
   let next = 0;
 
   const lacks = (step: Step) => {
-    if ('missing' in kubectl) return kubectl.missing;
+    if (absent !== undefined) return absent.missing;
     if (unknown !== undefined) return unknown;
     const before = steps.slice(0, steps.indexOf(step)).map(missingIn);
     const isUndone = (name: string) =>
@@ -103,8 +105,8 @@ export function kubectlDriver(file: Recording): Driver {
   };
 
   async function play(step: Step): Promise<CaseFailure | null> {
-    if ('missing' in kubectl) throw new Error(kubectl.missing);
-    conversation ??= Conversation.open(setup, kubectl.path);
+    if (absent !== undefined) throw new Error(absent.missing);
+    conversation ??= Conversation.open(setup, paths);
     const talk = await conversation;
     // What is not compared happens all the same: later steps build on it.
     for (; next < steps.indexOf(step); next += 1) await talk.play(steps[next] as Step);

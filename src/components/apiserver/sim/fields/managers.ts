@@ -5,6 +5,7 @@ import type { Kind } from '../../kinds/kind';
 import type { InFlight } from '../../types';
 import type { ServerTurn } from '../etcd';
 import { badRequest, failure, unknownError } from '../status';
+import { writesStatusAlone } from '../subresources';
 import {
   difference,
   entryOf,
@@ -66,18 +67,14 @@ function programOf({ self }: ServerTurn, { request }: InFlight): string {
 
 const [STATUS, SPEC, ALL_BUT_STATUS] = [setOf('status'), setOf('spec'), setOf('metadata', 'spec')];
 const NOT_WITH_STATUS: Readonly<Record<string, Paths>> = {
-  APIService: ALL_BUT_STATUS,
-  CustomResourceDefinition: ALL_BUT_STATUS,
   Deployment: setOf('spec', 'metadata.labels'),
-  FlowSchema: ALL_BUT_STATUS,
   Pod: setOf('spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences'),
-  PriorityLevelConfiguration: ALL_BUT_STATUS,
-  ValidatingAdmissionPolicy: ALL_BUT_STATUS,
 };
 
 /** GetResetFields of each strategy. */
 function ignoredAt(kind: Kind, subresource: string): Paths {
-  if (subresource === 'status') return NOT_WITH_STATUS[kind.kind] ?? SPEC;
+  if (subresource === 'status')
+    return NOT_WITH_STATUS[kind.kind] ?? (writesStatusAlone(kind) ? ALL_BUT_STATUS : SPEC);
   return kind.subresources.includes('status') ? STATUS : undefined;
 }
 

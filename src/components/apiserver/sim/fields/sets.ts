@@ -146,9 +146,11 @@ function pack(set: FieldSet): string {
 
 function wordOf(step: string): string {
   if (/^f:\w[\w./-]*$/.test(step)) return step.slice(2);
-  return step
-    .replace(/[ ()%']/g, (letter) => `%${letter.charCodeAt(0).toString(16)}`)
-    .replaceAll('"', "'");
+  return escaped(step).replaceAll('"', "'");
+}
+
+function escaped(text: string): string {
+  return text.replace(/[ ()%']/g, (letter) => `%${letter.charCodeAt(0).toString(16)}`);
 }
 
 function unpack(text: string): FieldSet {
@@ -172,18 +174,18 @@ function unpack(text: string): FieldSet {
   return set;
 }
 
-/** An entry as it lies in etcd. */
-export type PackedEntry = readonly string[];
-
-export function packEntry(entry: ManagedFieldsEntry): PackedEntry {
-  const { manager = '', operation, apiVersion, time = '', fieldsV1, subresource = '' } = entry;
-  return [manager, operation, apiVersion, subresource, time, pack(fieldsV1)];
+/** An entry as it lies in etcd: one line. */
+export function packEntry(entry: ManagedFieldsEntry): string {
+  const { manager, operation, apiVersion, time = '', fieldsV1, subresource = '' } = entry;
+  return `${escaped(manager)} ${operation} ${escaped(apiVersion)} ${escaped(subresource)} ${time} ${pack(fieldsV1)}`;
 }
 
-export function unpackEntry(packed: PackedEntry): ManagedFieldsEntry {
-  const [manager = '', how, apiVersion = '', subresource = '', time = '', text = ''] = packed;
+export function unpackEntry(line: string): ManagedFieldsEntry {
+  const head = line.split(' ', 5);
+  const [manager = '', how, apiVersion = '', subresource = '', time] = head.map(decodeURIComponent);
   const operation = how === 'Apply' ? how : 'Update';
-  return entryOf({ manager, operation, apiVersion, subresource }, time, unpack(text));
+  const set = unpack(line.slice(head.join(' ').length + 1));
+  return entryOf({ manager, operation, apiVersion, subresource }, time, set);
 }
 
 /** Who owns, by which way of writing. */
