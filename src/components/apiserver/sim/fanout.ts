@@ -165,10 +165,19 @@ function tell(
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
-  const { id, client, form } = watcher;
-  const events = form === '' ? changes : changes.map((one) => changeInForm(turn, watcher, one));
+  const { id, client, form, kind } = watcher;
+  const events =
+    form === '' ? inVersion(kind, changes) : changes.map((one) => changeInForm(turn, watcher, one));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
   turn.effects.push({ kind: 'send', to: client, body });
+}
+
+function inVersion({ shown }: Kind, changes: readonly WatchedChange[]): readonly WatchedChange[] {
+  if (shown === null) return changes;
+  return changes.map(({ type, object }) => ({
+    type,
+    object: type === 'ERROR' || type === 'BOOKMARK' ? object : shown(object),
+  }));
 }
 
 /** Says how far the server is to whoever wants to know: so they can go on from there later. */

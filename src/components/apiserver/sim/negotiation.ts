@@ -44,6 +44,11 @@ export function negotiate(flight: InFlight): Status | null {
     );
   const type = contentTypeOf(flight);
   if (info.verb === 'patch') {
+    // Only Go types say how their lists are merged.
+    if (flight.kind?.custom && type.includes('strategic'))
+      return unsupportedType(
+        `the body of the request was in an unknown format - accepted media types include: ${[...MERGE_TYPES.slice(0, 2), APPLY].join(', ')}`,
+      );
     if (type === APPLY) return null;
     return MERGE_TYPES.includes(type) ? null : unsupportedType('415: Unsupported Media Type');
   }
@@ -96,7 +101,12 @@ function managerCauses(flight: InFlight): StatusCause[] {
   } else if (force !== undefined && flight.info.verb === 'patch')
     causes.push(forbiddenField('force', 'may not be specified for non-apply patch'));
   if (name === '') return causes;
-  if (name.length > 128) causes.push({ reason: 'FieldValueTooLong', message: 'Too long: may not be more than 128 bytes', field: 'fieldManager' });
+  if (name.length > 128)
+    causes.push({
+      reason: 'FieldValueTooLong',
+      message: 'Too long: may not be more than 128 bytes',
+      field: 'fieldManager',
+    });
   for (const { 0: letter, index } of name.matchAll(/\p{C}/gu)) {
     const code = letter.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
     causes.push(

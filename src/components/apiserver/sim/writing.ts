@@ -9,7 +9,7 @@ import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
 import { doubtsIn, parseBody, strictText } from './bodyText';
-import { decodeAs } from './decoding';
+import { decodeKind } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
@@ -41,7 +41,7 @@ const PASSED: Verdict = { event: 'PASSED' };
 const WAITS: Verdict = { event: 'WAITS' };
 
 function isStatus(value: KubeObject | Status | null): value is Status {
-  return value?.kind === 'Status';
+  return value?.kind === 'Status' && value.apiVersion === 'v1';
 }
 
 /** The body as an object of its version. */
@@ -120,18 +120,20 @@ interface Typed {
 /** Takes what its type knows; what it does not know is refused, warned of or ignored, as the client wants it. */
 function typed(
   { info, warnings, parsed, request }: InFlight,
-  { apiVersion, kind }: Expected,
+  expected: Expected,
   body: unknown,
   refusal = (why: string) => {
+    const { apiVersion, kind } = expected;
     const version = apiVersion.replace(/^.*\//, '');
     return badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`);
   },
   doubts = parsed?.doubts ?? [],
 ): Typed {
+  const { apiVersion, kind } = expected;
   // An empty list clears the owners as an empty entry does, but would not outlive decoding.
   const isCleared = isSameJson(fieldsIn(fieldsIn(body).metadata).managedFields, []);
   const whole = isCleared ? mergePatched(body, { metadata: { managedFields: [{}] } }) : body;
-  const { value, unknown, error } = decodeAs(kind, whole);
+  const { value, unknown, error } = decodeKind(expected, whole);
   if (error !== '') return { object: refusal(error), warnings };
   const isOneText = info.verb !== 'patch' && doubts[0]?.startsWith('duplicate');
   const said = isOneText
@@ -266,9 +268,10 @@ function admitted(
   const flight = paused === null ? mutatedBy({ ...from, mutations }, 'defaults', object) : from;
   const result = mutate(turn, flight, { object, before });
   if ('event' in result) return result;
-  // A writer owns his defaults, but nothing that admission adds.
+  // A writer owns his defaults, in his version, but nothing that admission adds.
+  const wanted = object === asked ? asked : (kind?.shown?.(object) ?? object);
   const owners =
-    settled ?? ownersAfter(turn, from, { before: from.existing, live: before, wanted: object });
+    settled ?? ownersAfter(turn, from, { before: from.existing, live: before, wanted });
   return { flight: result.flight, object: result.object ?? object, owners };
 }
 
@@ -402,7 +405,7 @@ function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject
   const { info, sent } = flight;
   const isScale = info.subresource === 'scale';
   const isBinding = info.subresource === 'binding';
-  const shown = isScale ? scaleOf(before) : before;
+  const shown = isScale ? scaleOf(before, kind) : (kind.shown?.(before) ?? before);
   const { object, warnings, owners }: Typed = isApply(flight)
     ? appliedTo(turn, flight, before, shown)
     : info.verb === 'patch'
@@ -416,7 +419,7 @@ function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject
   const asked = admitted(turn, { ...flight, warnings }, object, isBinding ? null : shown, settled);
   if ('event' in asked) return asked;
   if (isBinding) return { ...asked, object: bound(turn, flight, before as Pod) };
-  return isScale ? { ...asked, object: scaled(asked.object, before) } : asked;
+  return isScale ? { ...asked, object: scaled(asked.object, before, kind) } : asked;
 }
 
 function appliedTo(
@@ -484,7 +487,8 @@ function patched(flight: InFlight, expected: Expected, before: KubeObject): Type
 export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
   const { object, existing, info, kind: found } = flight;
   const kind = found as Kind; // routing has found it
-  if (object === null || info.verb === 'delete' || info.subresource === 'status') return PASSED;
+  if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
+    return PASSED;
   const causes: Causes = [
     ...metadataCauses(object, existing, kind.name),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
@@ -505,7 +509,7 @@ export function store(turn: ServerTurn, flight: InFlight): Verdict {
   if (!isNew && object !== null && isSameJson(object, existing) && !isOver(object))
     return { event: 'ANSWERED', reply: { code: 200, body: answerOf(flight, existing) } };
   if (isDryRun(flight)) return { event: 'ANSWERED', reply: told(flight, object ?? existing) };
-  const lease = kind.kind === 'Event' && object !== null ? leaseFor(turn) : 0;
+  const lease = kind.type === 'Event' && object !== null ? leaseFor(turn) : 0;
   if (lease === null) return WAITS;
   const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
   const key = registryKey(kind, namespace, name ?? '');
@@ -538,8 +542,8 @@ function told(flight: InFlight, object: KubeObject | null): Reply {
   return { code: isNew ? 201 : 200, body: answerOf(flight, stored) };
 }
 
-function answerOf({ info }: InFlight, object: KubeObject): KubeObject {
-  if (info.subresource === 'scale') return scaleOf(object);
+function answerOf({ info, kind }: InFlight, object: KubeObject): KubeObject {
+  if (info.subresource === 'scale') return scaleOf(object, kind);
   const { resourceVersion, ...metadata } = object.metadata;
   // What was only tried has no version, and Go writes no empty text.
   return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;

@@ -20,7 +20,7 @@ import {
   setOf,
   union,
 } from './sets';
-import { asGoWrites, type Fields, fieldsIn, type Shape, shapeOf } from './shapes';
+import { asGoWrites, customShapeOf, type Fields, fieldsIn, type Shape, shapeOf } from './shapes';
 import { type Comparison, claimsOf, compare, merge, misfits, prune, rebased } from './values';
 
 /**
@@ -39,6 +39,8 @@ interface Write {
   readonly shape: Shape;
   /** What its endpoint does not write, so that nobody comes to own it there. */
   readonly ignored: Paths;
+  /** What a Scale stands for. */
+  readonly replicas: Paths;
   readonly time: string;
 }
 
@@ -53,8 +55,13 @@ function writeOf(turn: ServerTurn, flight: InFlight, operation: Owner['operation
   return {
     owner: { manager, operation, apiVersion, subresource },
     kind: isScale ? 'Scale' : kind.kind,
-    shape: shapeOf(isScale ? 'Scale' : kind.kind),
+    shape: isScale
+      ? shapeOf('Scale')
+      : kind.custom
+        ? customShapeOf(kind.custom.schema)
+        : shapeOf(kind.type),
     ignored: ignoredAt(kind, subresource),
+    replicas: kind.custom?.scale ? setOf(kind.custom.scale.specReplicasPath.slice(1)) : REPLICAS,
     time: timestamp(turn.state.epoch, turn.now),
   };
 }
@@ -74,7 +81,7 @@ const NOT_WITH_STATUS: Readonly<Record<string, Paths>> = {
 /** GetResetFields of each strategy. */
 function ignoredAt(kind: Kind, subresource: string): Paths {
   if (subresource === 'status')
-    return NOT_WITH_STATUS[kind.kind] ?? (writesStatusAlone(kind) ? ALL_BUT_STATUS : SPEC);
+    return NOT_WITH_STATUS[kind.type] ?? (writesStatusAlone(kind) ? ALL_BUT_STATUS : SPEC);
   return kind.subresources.includes('status') ? STATUS : undefined;
 }
 
@@ -196,29 +203,33 @@ function capped(entries: Entries): Entries {
 const REPLICAS = setOf('spec.replicas');
 
 /** A Scale is owned by those who own the replicas of its workload (scalehandler.go). */
-function entriesAt({ owner }: Write, before: KubeObject | null): Entries {
+function entriesAt({ owner, replicas }: Write, before: KubeObject | null): Entries {
   const entries = before?.metadata.managedFields ?? NOBODY;
   if (owner.subresource !== 'scale') return entries;
   return entries
-    .filter(hasReplicas)
+    .filter(owning(replicas))
     .map((one) => entryOf({ ...one, apiVersion: SCALE_VERSION }, one.time, REPLICAS ?? LEAF));
 }
 
-function hasReplicas({ fieldsV1 }: ManagedFieldsEntry): boolean {
-  return intersection(REPLICAS, fieldsV1) !== undefined;
+function owning(paths: Paths) {
+  return ({ fieldsV1 }: ManagedFieldsEntry) => intersection(paths, fieldsV1) !== undefined;
 }
 
 /** And back. An entry that comes from there has no time. */
-function storedFor({ owner }: Write, before: KubeObject | null, entries: Entries): Entries {
+function storedFor(
+  { owner, replicas }: Write,
+  before: KubeObject | null,
+  entries: Entries,
+): Entries {
   if (owner.subresource !== 'scale' || before === null) return entries;
   const { apiVersion, metadata } = before;
-  const owners = entries.filter(hasReplicas).map((one) => ({ ...one, apiVersion }));
+  const owners = entries.filter(owning(REPLICAS)).map((one) => ({ ...one, apiVersion }));
   const kept = (metadata.managedFields ?? NOBODY).flatMap((one) =>
-    owners.some((other) => isSame(one, other)) ? one : lessened(one, REPLICAS),
+    owners.some((other) => isSame(one, other)) ? one : lessened(one, replicas),
   );
   return owners
     .filter((one) => !kept.some((other) => isSame(one, other)))
-    .reduce<Entries>((all, one) => withEntry(all, one, undefined, REPLICAS), kept);
+    .reduce<Entries>((all, one) => withEntry(all, one, undefined, replicas), kept);
 }
 
 /** The object with its owners. Times alone are no reason to write it (endpoints/handlers/fieldmanager/equality.go). */
