@@ -11,10 +11,9 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { KINDS, VERSIONS } from '../src/components/apiserver/kinds/index.ts';
+import { VERSIONS } from '../src/components/apiserver/kinds/index.ts';
 import { TYPES } from '../src/components/apiserver/sim/decoding.ts';
 
-const SERVED = [...KINDS, ...VERSIONS];
 /** What is sent beside the objects themselves. */
 const OTHERS = [
   'v1/Binding',
@@ -159,7 +158,7 @@ interface Schema {
 }
 
 const schemas = new Map<string, Schema>();
-for (const version of new Set(SERVED.map(({ apiVersion }) => apiVersion))) {
+for (const version of new Set(VERSIONS.map(({ apiVersion }) => apiVersion))) {
   const path = `/openapi/v3/${version === 'v1' ? 'api' : 'apis'}/${version}`;
   const text = execFileSync('kubectl', ['get', '--raw', path], { maxBuffer: 2 ** 26 }).toString();
   for (const [name, schema] of Object.entries<Schema>(JSON.parse(text).components.schemas))
@@ -215,7 +214,7 @@ function addMerging(own: string, struct: number): void {
 }
 
 const roots = [
-  ...SERVED.map(({ apiVersion, kind, type }) => ({ path: `${apiVersion}/${kind}`, type })),
+  ...VERSIONS.map(({ apiVersion, kind, type }) => ({ path: `${apiVersion}/${kind}`, type })),
   ...OTHERS.map((path) => ({ path, type: path.replace(/^.*\//, '') })),
 ];
 for (const { path, type } of roots) {

@@ -25,6 +25,8 @@ export async function carry(
   response: ServerResponse,
   onSent: () => void = () => {},
   isVerbatim = false,
+  /** What it has shown, if not the session's own. */
+  token?: string,
 ): Promise<void> {
   const { method = 'GET', url = '/', headers } = request;
   if (!METHODS.includes(method)) {
@@ -52,6 +54,7 @@ export async function carry(
   const exchange: Exchange = live.request(
     {
       do: 'request',
+      ...(token !== undefined && { by: { token } }),
       ...asked,
       ...(read !== undefined && { body: read }),
       headers: told(headers, read !== undefined),
@@ -70,6 +73,11 @@ function told(headers: IncomingMessage['headers'], hasBody: boolean) {
   const type = headers['content-type'] ?? JSON_TYPE;
   const [agent = ''] = (headers['user-agent'] ?? '').split('/');
   return {
+    ...Object.fromEntries(
+      Object.entries(headers).flatMap(([name, value]) =>
+        name.startsWith('impersonate-') ? [[name, String(value)]] : [],
+      ),
+    ),
     ...(accept !== JSON_TYPE && { accept }),
     ...(hasBody && agent !== 'kubectl' && { 'user-agent': agent }),
     // What came in another form is JSON by now.
