@@ -245,12 +245,12 @@ describe('the API server', () => {
     });
   });
 
-  it('refuses server-side apply in plain words', () => {
+  it('wants to know who applies', () => {
     const type = { 'content-type': 'application/apply-patch+yaml' };
     const { code, body } = booted.fork().ask('PATCH', `${maps}/m`, map('m'), type);
     expect([code, (body as Status).message]).toEqual([
-      415,
-      'server-side apply is not part of this simulation; apply on the client side (kubectl apply without --server-side)',
+      422,
+      'PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch',
     ]);
   });
 
