@@ -70,7 +70,11 @@ const POD = {
 export function specDefaults(spec: PodSpec): PodSpec {
   const container = (one: Container) => containerDefaults(one, spec.hostNetwork === true);
   const whole = filled(spec, POD);
+  // The older name of the field still counts, and both are written.
+  const account = spec.serviceAccountName || spec.serviceAccount || undefined;
   return replaced(whole, {
+    serviceAccountName: account,
+    serviceAccount: account,
     containers: mapped(whole.containers, container),
     initContainers: mapped(whole.initContainers, container),
     volumes: mapped(whole.volumes, volumeDefaults),

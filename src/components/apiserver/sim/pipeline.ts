@@ -30,7 +30,7 @@ import {
   timeout,
   unknownError,
 } from './status';
-import { tableOf, wantsTable } from './table';
+import { formOf, partialOf, tableOf } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
 type Rule = (turn: ServerTurn, flight: InFlight) => Verdict;
@@ -189,14 +189,17 @@ export function resumeWaiting(turn: ServerTurn, id: string, heard?: Reply): bool
 function presented(turn: ServerTurn, { kind, info, request }: InFlight, reply: Reply): Reply {
   if (kind === null || reply.code >= 400) return reply;
   const { shown, custom } = kind;
-  const isTable = wantsTable(request.headers?.accept);
-  if (!isTable && shown === null) return reply;
+  const form = formOf(request.headers?.accept);
+  if (form === '' && shown === null) return reply;
   // Whatever else is answered to a resource's path is a Status.
   const body = reply.body as KubeObject & KubeList;
   const isList = body.kind === (custom?.listKind ?? `${kind.kind}List`);
   if (body.kind !== kind.kind && !isList) return reply;
-  if (isTable || shown === null) return { ...reply, body: tableOf(turn, kind, info, body) };
-  return { ...reply, body: isList ? { ...body, items: body.items.map(shown) } : shown(body) };
+  if (form === '' && shown !== null)
+    return { ...reply, body: isList ? { ...body, items: body.items.map(shown) } : shown(body) };
+  if (form === 'Table') return { ...reply, body: tableOf(turn, kind, info, body) };
+  const partial = partialOf(form, kind, body);
+  return partial.code < 400 ? { ...reply, body: partial.body } : partial;
 }
 
 /** etcd has answered what a request needed. */

@@ -85,20 +85,23 @@ export function scaled(
   };
 }
 
+/** Younger kinds let no metadata at all come with a status. */
+export function writesStatusAlone({ apiVersion }: Kind): boolean {
+  return apiVersion.includes('.') && !apiVersion.startsWith('networking.k8s.io/');
+}
+
 /** Nothing but the status, and what of the metadata its writers need. */
 export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): KubeObject {
   if (kind.custom) return withField(before, 'status', fieldOf(wanted, 'status'));
-  const { labels, ownerReferences } = before.metadata;
-  const { labels: _, ownerReferences: __, ...metadata } = wanted.metadata;
-  // Old kubelets corrupt owners; a controller never means to change labels (deployment/strategy.go, pod/strategy.go).
-  const kept =
-    kind.type === 'Node'
+  // Old kubelets corrupt owners; a controller never means to change labels (pod/strategy.go, deployment/strategy.go).
+  const fixed = kind.type === 'Pod' ? 'ownerReferences' : 'labels';
+  const { [fixed]: asked, ...metadata } = wanted.metadata;
+  const old = before.metadata[fixed];
+  const kept = writesStatusAlone(kind)
+    ? before.metadata
+    : asked === old || !['Pod', 'Deployment'].includes(kind.type)
       ? wanted.metadata
-      : {
-          ...metadata,
-          ...(labels !== undefined && { labels }),
-          ...(ownerReferences !== undefined && { ownerReferences }),
-        };
+      : { ...metadata, ...(old !== undefined && { [fixed]: old }) };
   const status = fieldOf(wanted, 'status') ?? {};
   const { qosClass } = (fieldOf(before, 'status') ?? {}) as Pod['status'];
   return {
