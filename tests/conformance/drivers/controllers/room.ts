@@ -266,6 +266,8 @@ export class Room {
   delete(ref: string, propagationPolicy = 'Background'): void {
     this.deleted.add(ref);
     this.cluster.ask('DELETE', pathTo(ref), { propagationPolicy });
+    // In the vectors the caches know it at once.
+    this.cluster.for(0.01);
   }
 
   private get revision(): number {
