@@ -187,11 +187,11 @@ test('nobody grants what he does not hold, unless he may escalate or bind', () =
 
 test('an update that creates needs the right to create', () => {
   const put = () =>
-    cluster.ask('PUT', `${RBAC}/clusterroles/r`, { metadata: { name: 'r' } }, {}, ALICE).code;
+    told(cluster.ask('PUT', `${RBAC}/clusterroles/r`, { metadata: { name: 'r' } }, {}, ALICE));
   grant('u', rule('update', '*'));
-  expect(put()).toBe(403);
+  expect(put()).toContain('User "alice" cannot create resource');
   grant('c', rule('create', '*'));
-  expect(put()).toBe(201);
+  expect(put()).toBe('201');
 });
 
 test('each part of another identity needs its own right, and every request of a command carries it', () => {

@@ -4,7 +4,7 @@ import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
 import type { PolicyRule } from '../../../kube/rbac';
 import type { Namespace } from '../../../kube/types';
-import { allKnown, known, patching, RESOURCES, updating } from './owning';
+import { allKnown, known, RESOURCES, updating } from './owning';
 import { ask, controller, type Desk, isTerminating, must } from './syncing';
 
 /** What a pod needs to talk to the API server, and the roles that people are usually given. */
@@ -109,7 +109,13 @@ export const roleAggregation = controller<readonly string[]>({
         for (const rule of other.rules ?? [])
           if (!rules.some((one) => isSameJson(one, rule))) rules.push(rule);
       }
-    if (!isSameJson(rules, role.rules ?? []))
-      yield* must(yield* ask(patching('clusterroles', role, { rules })));
+    if (isSameJson(rules, role.rules ?? [])) return;
+    const answer = yield* ask({
+      method: 'PATCH',
+      path: `${pathOf(RESOURCES.clusterroles, { name: key })}?fieldManager=clusterrole-aggregation-controller&force=true`,
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      body: { apiVersion: role.apiVersion, kind: role.kind, metadata: { name: key }, rules },
+    });
+    yield* must(answer);
   },
 });

@@ -26,6 +26,23 @@ export interface Step {
 }
 export type Said = Pick<Step, 'stdout' | 'stderr' | 'exit'>;
 
+/** The recorded server let everybody read these paths, as OpenShift's builds do; upstream's 1.34.3 does not. */
+const WELL_KNOWN = [
+  {
+    kind: 'ClusterRole',
+    rules: [{ verbs: ['get'], nonResourceURLs: ['/.well-known', '/.well-known/*'] }],
+  },
+  {
+    kind: 'ClusterRoleBinding',
+    roleRef: { kind: 'ClusterRole', name: 'well-known' },
+    subjects: [{ kind: 'Group', name: 'system:authenticated' }],
+  },
+].map((one) => ({
+  ...one,
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  metadata: { name: 'well-known' } as KubeObject['metadata'],
+}));
+
 /** kubectl and a fresh simulated cluster, command after command. */
 export class Conversation {
   private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
@@ -66,7 +83,8 @@ export class Conversation {
     });
     if ('taken' in session) throw new Error('any free port will do');
     const conversation = new Conversation(session, pace, clients);
-    for (const object of setup) if (object.kind !== 'Node') await conversation.create(object);
+    for (const object of [...WELL_KNOWN, ...setup])
+      if (object.kind !== 'Node') await conversation.create(object);
     return conversation;
   }
 

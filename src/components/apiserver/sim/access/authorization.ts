@@ -4,7 +4,7 @@ import type { KubeObject, Status } from '../../../../kube/types';
 import { dnsLabel, pathSegment, subdomain } from '../../kinds/metadataRules';
 import type { Attributes, Decision, InFlight, User, Verdict } from '../../types';
 import type { ServerTurn } from '../etcd';
-import { failure, forbidden, notFound, refusal } from '../status';
+import { failure, forbidden, notFound, refusal, unknownError } from '../status';
 import { ANONYMOUS, accountUser, UNAUTHENTICATED, withCommonGroup } from './authentication';
 import { askNode, pinned } from './nodeAuthorizer';
 import { askRbac, BLANK, escalationBy, roleOf } from './roleRules';
@@ -63,14 +63,18 @@ function attributesOf({ info, request }: InFlight): Attributes {
   return { ...info, fieldSelector, name: pathSegment(name).length === 0 ? name : '' };
 }
 
-/** endpoints/handlers/responsewriters/errors.go, Forbidden. */
 function denied(flight: InFlight, user: User, asked: Attributes): Verdict {
+  return { event: 'ANSWERED', flight, reply: refusal(denial(flight.decisions ?? [], user, asked)) };
+}
+
+/** endpoints/handlers/responsewriters/errors.go, Forbidden. */
+function denial(decisions: readonly Decision[], user: User, asked: Attributes): Status {
   const { verb, group, resource, subresource, namespace, name } = asked;
   const where = namespace === '' ? 'at the cluster scope' : `in the namespace ${quoted(namespace)}`;
   const what = asked.isResource
     ? `resource ${quoted(resource + (subresource && `/${subresource}`))} in API group ${quoted(group)} ${where}`
     : `path ${quoted(asked.path)}`;
-  const reason = reasonOf(flight.decisions ?? []);
+  const reason = reasonOf(decisions);
   const subject = resource && `${resource}${group && `.${group}`}${name && ` ${quoted(name)}`} is `;
   const message = `${subject}forbidden: ${harmless(`User ${quoted(user.name)} cannot ${verb} ${what}`)}${reason && `: ${reason}`}`;
   const details = {
@@ -78,7 +82,7 @@ function denied(flight: InFlight, user: User, asked: Attributes): Verdict {
     ...(group && { group }),
     ...(resource && { kind: resource }),
   };
-  return { event: 'ANSWERED', flight, reply: refusal(failure(403, 'Forbidden', message, details)) };
+  return failure(403, 'Forbidden', message, details);
 }
 
 const quoted = (text: string) => JSON.stringify(text);
@@ -159,17 +163,20 @@ export function impersonate(turn: ServerTurn, flight: InFlight): Verdict {
 export function overreach(turn: ServerTurn, flight: InFlight): Status | null {
   const { info, kind, user, object, existing } = flight;
   if (kind === null || user === null || object === null || info.verb === 'delete') return null;
-  const { name, namespace = '' } = object.metadata;
+  const { name } = object.metadata;
   // An update that finds nothing creates (endpoints/handlers/update.go, withAuthorization).
   if (existing === null && info.verb !== 'create') {
-    const decisions = decide(turn, user, { ...info, verb: 'create' });
-    if (!isGranted(decisions)) return forbidden(kind, name, reasonOf(decisions));
+    const asked = { ...info, verb: 'create' };
+    const decisions = decide(turn, user, asked);
+    if (!isGranted(decisions)) return denial(decisions, user, asked);
   }
   // The rest is pkg/registry/rbac/*/policybased.
   if (info.group !== RBAC || user.groups.includes(MASTERS)) return null;
   if (existing !== null && isSameJson(withoutOwners(object), withoutOwners(existing))) return null;
   const { cache } = turn.state;
   const { roleRef } = object as Partial<RoleBinding>;
+  if (roleRef !== undefined && !['Role', 'ClusterRole'].includes(roleRef.kind))
+    return unknownError(`unsupported role reference kind: ${quoted(roleRef.kind)}`);
   const exemption =
     roleRef === undefined
       ? { verb: 'escalate' }
@@ -178,13 +185,13 @@ export function overreach(turn: ServerTurn, flight: InFlight): Status | null {
   const role: Role | null = roleRef === undefined ? object : roleOf(cache, object as RoleBinding);
   // The real server, too, calls the missing role by the binding's resource.
   if (role === null) return notFound(kind, roleRef?.name ?? '');
-  const lacking = escalationBy(cache, user, namespace, role.rules ?? []);
+  const lacking = escalationBy(cache, user, info, role.rules ?? []);
   if (lacking !== '') return forbidden(kind, name, lacking);
   // It could gather any rule that there is.
   const gathers = [object, existing].some(
     (one: Role | null) => one?.aggregationRule?.clusterRoleSelectors?.length,
   );
-  return gathers && escalationBy(cache, user, '', EVERYTHING) !== ''
+  return gathers && escalationBy(cache, user, info, EVERYTHING) !== ''
     ? forbidden(kind, name, 'must have cluster-admin privileges to use the aggregationRule')
     : null;
 }

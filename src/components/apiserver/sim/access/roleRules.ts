@@ -145,7 +145,7 @@ const EVERY_NAME = '/';
 export function escalationBy(
   cache: WatchCache,
   user: User,
-  namespace: string,
+  { namespace, resource }: Attributes,
   wanted: readonly PolicyRule[],
 ): string {
   const { rules, errors } = rulesOf(cache, user, namespace);
@@ -166,6 +166,8 @@ export function escalationBy(
   }
   for (const [thing, verbs] of verbsOn) lines.add(`{${thing}, Verbs:${goList(verbs)}}`);
   if (lines.size === 0) return '';
-  const unresolved = errors.length > 0 ? `; resolution errors: [${together(errors)}]` : '';
+  // Here a missing role is called by the resource of the request.
+  const missing = errors.map((one) => one.replace(/^\w+/, resource));
+  const unresolved = errors.length > 0 ? `; resolution errors: [${together(missing)}]` : '';
   return `user ${JSON.stringify(user.name)} (groups=${goList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${[...lines].sort().join('\n')}${unresolved}`;
 }
