@@ -1,6 +1,6 @@
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
-import type { ApiRequest, ApiResponse, ApiWatch } from '../kube/api';
+import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from '../kube/api';
 import type { Pod } from '../kube/types';
 import type { Described, FlightWords } from './contract';
 import { short } from './explanation';
@@ -47,7 +47,7 @@ export function flightOfApi(body: Body): FlightWords | null {
     case 'ApiHangUp':
       return words(body, 'hangs up');
     case 'ApiRefused':
-      return words(body, 'connection refused');
+      return words(body, (body as ApiRefused).why ?? 'connection refused');
     case 'ApiDial':
       return words(body, 'connects');
     case 'ApiAccepted':

@@ -76,6 +76,8 @@ export interface ApiRefused {
   readonly type: 'ApiRefused';
   /** The request that was refused; '' = everything that was open. */
   readonly id: string;
+  /** Somebody does listen, but the handshake has failed, in these words of the client. */
+  readonly why?: string;
 }
 
 /** A client whose connection has broken opens another; until the server has accepted it, its requests wait. */

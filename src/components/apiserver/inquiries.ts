@@ -1,3 +1,4 @@
+import type { AuditEvent } from './types';
 import type { EntityId, EventId } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
 import { sinceStart } from '../../kube/time';
@@ -50,6 +51,8 @@ export const answers = {
     kubeObject: objectAnswer,
     /** What an API server has answered last, the newest first; leases are renewed all the time and left out. */
     apiAnswers: lastAnswers,
+    /** The last lines of its audit log that have `word` in them, the newest first. */
+    auditLog,
   },
   /** `made/pod/default/web`: why it is there. `ended/pod/default/web`: why it goes, or is gone. */
   explain(moment, selection) {
@@ -110,6 +113,17 @@ function lastAnswers({ history, step }: Moment, { id }: { readonly id: string })
 interface Replied extends Pick<ApiRequest, 'method' | 'path'> {
   readonly request: string;
   readonly code: number;
+}
+
+function auditLog({ history, step }: Moment, { id, word }: { readonly id: string; readonly word: string }) {
+  const found: { readonly at: number; readonly line: AuditEvent }[] = [];
+  for (let event = step - 1; event >= 0 && found.length < ANSWERS; event -= 1) {
+    const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
+    if (to !== id) continue;
+    for (const { reason, data } of notes.toReversed())
+      if (reason === 'audited' && JSON.stringify(data).includes(word)) found.push({ at, line: data as AuditEvent });
+  }
+  return found.slice(0, ANSWERS);
 }
 
 function kindOfId(id: string): Kind | null {

@@ -17,6 +17,9 @@ export const apiserverNames: Names = {
     'ApiDial',
     'ApiAccepted',
     'replied',
+    'audited',
+    'enqueued',
+    'turnedAway',
   ],
   lanes: { api: { en: 'api', ko: 'api' } },
   // Of etcd's own doings the roles are enough.

@@ -19,7 +19,7 @@ import { membersIn, newestStore } from '../etcd/members';
 import { keysAt, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
 import { requestsOf } from '../scheduler/sim/podRequests';
 import { podStatusOf } from './kinds/podColumns';
-import { decode, REGISTRY } from './sim/etcd';
+import { decode, MASTER_LEASES, REGISTRY } from './sim/etcd';
 
 /**
  * Objects as a bystander sees them: as they stand in etcd, at the member that has applied most. Nobody in the cluster
@@ -123,7 +123,7 @@ export function* viewObjects(world: ClusterWorld): Iterable<readonly [string, Ob
 
 /** Everything under `/registry/`, in the order of its keys. */
 export function storedObjects(store: Mvcc | null): KubeObject[] {
-  return store === null ? [] : keysAt(store, prefixInterval(REGISTRY), store.revision).map(decode);
+  return store === null ? [] : keysAt(store, prefixInterval(REGISTRY), store.revision).filter(({ key }) => !key.startsWith(MASTER_LEASES)).map(decode);
 }
 
 function viewOf(object: KubeObject): ObjectView | null {

@@ -14,6 +14,11 @@ export const apiserverSeen: Seen = {
 };
 
 function describe(event: SimEvent): Described {
+  const exited = event.notes.find(({ reason }) => reason === 'exited');
+  if (exited !== undefined) {
+    const label = `${exited.about} does not start: ${exited.data.why}`;
+    return { lane: 'api', shape: 'error', label, visible: true };
+  }
   const replied = event.notes.find(({ reason }) => reason === 'replied');
   if (replied !== undefined) {
     const { method, path, code, message } = replied.data as {
@@ -45,6 +50,15 @@ export function viewApiServer(id: string, state: ApiServerState): ApiServerView 
     name,
     status,
     isReady: cache.isReady,
+    machine: state.machine,
+    failure: state.failure?.why ?? '',
+    barred: state.options.barred,
+    tokenUsers: state.options.tokens.map((one) => one.name),
+    levels: state.fairness.levels.map(({ name, seats, rejected }) => {
+      const own = inFlight.filter(({ flow }) => flow?.level === name);
+      const waiting = own.filter(({ stage }) => stage === 'fairness').length;
+      return { name, seats, rejected, waiting, seated: own.length - waiting };
+    }),
     endpoint: short(etcd.endpoints[etcd.at] ?? ''),
     revision: cache.revision,
     requests: inFlight.map(({ request, stage, since }) => ({

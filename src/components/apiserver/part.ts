@@ -1,3 +1,4 @@
+import { NO_FAIRNESS } from './sim/fairness';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
@@ -69,6 +70,8 @@ function stateOf(
     compactor: { time: 0, revision: 0 },
     founded: 0,
     stocking: 0,
+    masterLease: 0,
+    fairness: NO_FAIRNESS,
     isServing: false,
   };
 }

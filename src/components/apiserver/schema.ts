@@ -3,14 +3,14 @@ import * as v from 'valibot';
 import { copiesOf } from '../spec';
 import { integer, name } from '../values';
 import type { ApiServerSpec } from './types';
-import { changed, type Flags, flagChanges, tokenFile } from './verbs';
+import { auditPolicy, READ_POLICY, READ_TOKENS, changed, type Flags, flagChanges, tokenFile } from './verbs';
 
-/** What kubeadm writes into the static pod (cmd/kubeadm/app/phases/controlplane/manifests.go). */
+/** What kubeadm writes into the static pod (cmd/kubeadm/app/phases/controlplane/manifests.go), with the range that kind gives it. */
 const KUBEADM: Flags = {
   'allow-privileged': 'true',
   'authorization-mode': 'Node,RBAC',
   'enable-admission-plugins': 'NodeRestriction',
-  'service-cluster-ip-range': '10.96.0.0/12',
+  'service-cluster-ip-range': '10.96.0.0/16',
   'tls-cert-file': '/etc/kubernetes/pki/apiserver.crt',
   'tls-private-key-file': '/etc/kubernetes/pki/apiserver.key',
 };
@@ -22,6 +22,7 @@ export const apiserver = v.pipe(
     /** Further flags of single servers, by their names. */
     flagsOf: v.optional(v.record(name, flagChanges), {}),
     tokens: v.optional(tokenFile),
+    audit: v.optional(auditPolicy),
   }),
   v.forward(
     v.check(
@@ -34,17 +35,13 @@ export const apiserver = v.pipe(
 );
 
 export function apiserverOf(written: InferOutput<typeof apiserver>): ApiServerSpec {
-  const { replicas, flags, flagsOf, tokens = null } = written;
+  const { replicas, flags, flagsOf, tokens = null, audit = null } = written;
   const names = copiesOf('apiserver', replicas);
-  // Whoever writes a file wants it to be read.
-  const usual = {
-    ...KUBEADM,
-    ...(tokens !== null && { 'token-auth-file': '/etc/kubernetes/tokens.csv' }),
-  };
+  const usual = { ...KUBEADM, ...(tokens !== null && READ_TOKENS), ...(audit && READ_POLICY) };
   const machines = names.map((one, i) => {
     const address = `192.168.0.${11 + i}`;
     const own = { 'advertise-address': address, ...flags, ...flagsOf[one] };
-    return { address, flags: changed(usual, own), tokens };
+    return { address, flags: changed(usual, own), tokens, audit };
   });
   return { names, machines };
 }

@@ -1,3 +1,4 @@
+import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AppendList } from '../../kernel/appendList';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EntityId, Micros } from '../../kernel/types';
@@ -7,8 +8,8 @@ import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
 import type { KvRequest, LocalRequest } from '../etcd/kv/types';
 import type { FlagValues } from './flags';
-import type { Kind } from './kinds/kind';
-import type { Flags } from './verbs';
+import type { AddressRange, Kind } from './kinds/kind';
+import type { AuditPolicy, AuditRule, Flags } from './verbs';
 
 /** An API server: the only one that talks to etcd, and the only one that everybody else talks to. */
 
@@ -25,11 +26,18 @@ export interface Machine {
   readonly flags: Flags;
   /** The file that --token-auth-file names, wherever that is; null = there is none. */
   readonly tokens: string | null;
+  /** The same for --audit-policy-file. */
+  readonly audit: AuditPolicy | null;
 }
 
 /** What it has made of that: flags under their real names, and the files that it has read. */
 export interface Options extends FlagValues {
   readonly tokens: readonly TokenUser[];
+  /** null = nothing is recorded. */
+  readonly audit: AuditPolicy | null;
+  readonly services: AddressRange;
+  /** Why no client gets a connection; null = they do. */
+  readonly barred: 'loopback' | 'self-signed' | null;
 }
 export interface TokenUser {
   readonly token: string;
@@ -57,12 +65,62 @@ export interface ApiServerState extends ProcessState {
   /** The lease in etcd that events are attached to; null = none yet (storage/etcd3/lease_manager.go). */
   readonly eventLease: EventLease | null;
   readonly compactor: Compactor;
+  /** The lease in etcd under which its address lies; 0 = none yet. */
+  readonly masterLease: number;
+  readonly fairness: Fairness;
   /** How many of the objects that it looks after itself it has seen to. */
   readonly founded: number;
   /** It looks over the objects of `stock.ts` as soon as its cache has this revision. */
   readonly stocking: number | 'paused' | 'done';
   /** It has seen to all of them once: clients are let in. */
   readonly isServing: boolean;
+}
+
+export interface Fairness {
+  /** Those whose level exists, in the order in which they are tried. */
+  readonly schemas: readonly (Pick<FlowSchema, 'spec'> & {
+    readonly name: string;
+    readonly headers: Readonly<Record<string, string>>;
+  })[];
+  /** Without priority and fairness: `readOnly` and `mutating`. */
+  readonly levels: readonly Level[];
+  /** Somebody may be waiting for a seat. */
+  readonly isQueuing: boolean;
+}
+export interface Level {
+  readonly name: string;
+  /** null = no limit. */
+  readonly seats: number | null;
+  /** null = whoever finds no seat is turned away. */
+  readonly queuing: Queuing | null;
+  /** The queue whose turn it was last. */
+  readonly served: number;
+  readonly rejected: number;
+  /** What it tells those whom it turns away, when it has raised that, and how many they were lately; all in seconds. */
+  readonly retryAfter: number;
+  readonly raisedAt: number;
+  readonly drops: readonly { readonly second: number; readonly count: number }[];
+}
+export interface Flow {
+  /** '' = priority and fairness is off. */
+  readonly schema: string;
+  readonly level: string;
+  /** The user or the namespace. */
+  readonly distinguisher: string;
+  /** -1 = it has not waited. */
+  readonly queue: number;
+}
+
+/** A line of the audit log (audit.k8s.io/v1), as far as somebody here reads it. */
+export interface AuditEvent {
+  readonly auditID: string;
+  readonly level: AuditRule['level'];
+  readonly stage: 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete';
+  readonly requestURI: string;
+  readonly verb: string;
+  readonly user: { readonly username?: string };
+  readonly responseStatus?: { readonly code: number };
+  readonly [field: string]: unknown;
 }
 
 export interface EventLease {
@@ -117,6 +175,7 @@ export type EtcdPurpose =
   | 'lease'
   | 'fill'
   | 'stock'
+  | 'masterLease'
   | 'compactor'
   | 'compaction';
 
@@ -227,6 +286,8 @@ export interface InFlight {
   readonly since: Micros;
   readonly stage: Stage;
   readonly info: RequestInfo;
+  /** From the stage `fairness` on, unless no limit concerns it. */
+  readonly flow?: Flow;
   /** Of its answer, whatever that will be. */
   readonly headers?: Readonly<Record<string, string>>;
   /** As whom it is judged: after impersonation another one than its `identity`. null before authentication. */
@@ -313,6 +374,8 @@ export interface Watcher {
   /** It has heard of everything up to this revision. */
   readonly from: number;
   readonly wantsBookmarks: boolean;
+  /** Its request, where the audit log is to hear of its end. */
+  readonly audited?: InFlight;
   /** Each change is a table of one row. */
   readonly asTable: boolean;
 }
@@ -326,6 +389,16 @@ export interface ApiServerView {
   readonly status: 'running' | 'stopped' | 'paused';
   /** It can answer: its cache is filled. */
   readonly isReady: boolean;
+  readonly machine: Machine;
+  /** Why it does not start; '' = it does. */
+  readonly failure: string;
+  readonly barred: Options['barred'];
+  /** Users of the token file as it has read it. */
+  readonly tokenUsers: readonly string[];
+  readonly levels: readonly (Pick<Level, 'name' | 'seats' | 'rejected'> & {
+    readonly seated: number;
+    readonly waiting: number;
+  })[];
   /** Short name of the etcd member that it talks to. */
   readonly endpoint: string;
   readonly revision: number;

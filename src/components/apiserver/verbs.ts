@@ -58,6 +58,41 @@ export const tokenFile = v.pipe(
   v.maxLength(20_000),
 );
 
+const names = v.optional(v.array(text));
+const omitStages = v.optional(v.array(v.picklist(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])));
+export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
+
+/** A real Policy of audit.k8s.io can be pasted. The first rule that fits a request holds. */
+export const auditPolicy = v.strictObject({
+  apiVersion: v.optional(v.literal('audit.k8s.io/v1')),
+  kind: v.optional(v.literal('Policy')),
+  omitStages,
+  rules: v.pipe(
+    v.array(
+      v.strictObject({
+        level: v.picklist(AUDIT_LEVELS, `write one of ${AUDIT_LEVELS.join(', ')}`),
+        users: names,
+        userGroups: names,
+        verbs: names,
+        namespaces: names,
+        resources: v.optional(v.array(v.strictObject({ group: v.optional(text), resources: names, resourceNames: names }))),
+        nonResourceURLs: names,
+        omitStages,
+      }),
+    ),
+    v.minLength(1, 'write at least one rule, such as { level: Metadata }'),
+  ),
+});
+export type AuditPolicy = v.InferOutput<typeof auditPolicy>;
+export type AuditRule = AuditPolicy['rules'][number];
+
+/** Whoever writes one of these files wants it to be read. */
+export const READ_TOKENS = { 'token-auth-file': '/etc/kubernetes/tokens.csv' };
+export const READ_POLICY = {
+  'audit-policy-file': '/etc/kubernetes/audit-policy.yaml',
+  'audit-log-path': '/var/log/kubernetes/audit/audit.log',
+};
+
 export function changed(flags: Flags, changes: FlagChanges): Flags {
   const all = Object.entries({ ...flags, ...changes });
   return Object.fromEntries(all.filter(([, value]) => value !== null));
@@ -84,12 +119,12 @@ function toServers<B extends Body>({ target }: Aimed, around: Around, body: B) {
 const flags = verb('flags', {
   on: 'kubernetes',
   about:
-    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away. The server ends, and starts with them a second later.',
+    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away; `audit` writes the file of --audit-policy-file anew. The server ends, and starts with them a second later.',
   example: { set: { 'allow-privileged': 'false' } },
-  fields: { target: v.optional(name), set: flagChanges },
+  fields: { target: v.optional(name), set: flagChanges, audit: v.optional(auditPolicy) },
   takesRoles: false,
   refuses: unknownServer,
-  direct: (action, around) => toServers(action, around, { type: 'FLAGS', set: action.set }),
+  direct: (action, around) => toServers(action, around, { type: 'FLAGS', set: action.set, ...(action.audit && { audit: action.audit }) }),
   words: {
     en: ({ target = 'apiserver', set }) =>
       `restart ${target}${listed(set, (flag) => `no ${flag}`)}`,

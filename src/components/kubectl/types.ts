@@ -21,6 +21,8 @@ export type Manifest = Readonly<Record<string, unknown>>;
 /** What is done with it. */
 export type KubectlBody =
   | { readonly type: 'ASK'; readonly ask: Ask }
+  /** So many callers at once, each so often in a row. */
+  | { readonly type: 'FLOOD'; readonly ask: Ask; readonly callers: number; readonly rounds: number }
   /** `request` = id of the one that nobody reads any more. */
   | { readonly type: 'HANG_UP'; readonly request: string }
   | { readonly type: 'RUN'; readonly order: Order };

@@ -517,6 +517,25 @@ const hangup = verb('hangup', {
   },
 });
 
+const flood = verb('flood', {
+  on: 'kubernetes',
+  about:
+    'So many `callers` read `path` at once, each `rounds` times in a row; after a 429 they wait as long as they are told. Without `by` they are a controller manager gone wild: the administrator is exempt from all limits.',
+  example: { callers: 20, rounds: 2 },
+  fields: {
+    callers: integer(1, 1_000),
+    rounds: v.optional(integer(1, 20), 1),
+    path: v.optional(request.fields.path, '/api/v1/pods'),
+    by: speaker,
+  },
+  direct: ({ callers, rounds, path, by = { user: 'system:kube-controller-manager' } }) =>
+    tell({ type: 'FLOOD', callers, rounds, ask: spoken({ method: 'GET', path }, by) }),
+  words: {
+    en: ({ callers, path }) => `send ${callers} × GET ${path}`,
+    ko: ({ callers, path }) => `GET ${path} ${callers}개 보내기`,
+  },
+});
+
 export const kubectlVerbs = [
   apply,
   remove,
@@ -528,4 +547,5 @@ export const kubectlVerbs = [
   kill,
   request,
   hangup,
+  flood,
 ] as const;

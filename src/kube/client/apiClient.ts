@@ -42,6 +42,8 @@ export interface Call {
   readonly isWaiting: boolean;
   /** The event in which it was asked. */
   readonly because: EventId;
+  /** How often it may still be sent again. */
+  readonly retries: number;
 }
 
 /** What a request needs to say; the connection adds the rest. */
@@ -54,6 +56,8 @@ export interface Ask {
   readonly credentials?: Credentials;
   /** It gives up after so long; absent = it waits as long as the connection stands. In microseconds. */
   readonly timeout?: number;
+  /** How often it is sent again when the server says Retry-After; absent = 10 (rest/request.go, maxRetries). */
+  readonly retries?: number;
 }
 
 interface TimeoutBody extends Body {
@@ -118,10 +122,10 @@ export function call<S extends Connected>(turn: Turn<S>, ask: Ask, what: Purpose
   const { credentials, servers, at, sent, open, calls } = connection;
   const to = servers[at] as EntityId; // `connect` keeps it within the list
   const id = `${turn.self}#${sent + 1}`;
-  const { timeout, ...asked } = ask;
+  const { timeout, retries = 10, ...asked } = ask;
   const request: ApiRequest = { type: 'ApiRequest', id, client: turn.self, credentials, ...asked };
   const isWaiting = !open.includes(to);
-  const own = { request, to, what, isWaiting, because: turn.event.id };
+  const own = { request, to, what, isWaiting, retries, because: turn.event.id };
   setConnection(turn, { ...connection, sent: sent + 1, calls: [...calls, own] });
   if (!isWaiting) turn.effects.push({ kind: 'send', to, body: request });
   else if (!calls.some((one) => one.isWaiting && one.to === to)) dial(turn, to, DIAL.first);
@@ -222,9 +226,14 @@ export function settled<S extends Connected>(
   if (body.type === 'ApiResponse') {
     const response = body as ApiResponse;
     const found = calls.find(({ request }) => request.id === response.id);
-    if (found === undefined) return [];
+    if (found === undefined || triesAgain(turn, found, response)) return [];
     if (!isWatch(found.request) || response.code >= 400) forget(turn, [found]);
     return [answerOf(found, response)];
+  }
+  if (body.type === 'API_RETRY') {
+    for (const { request, to } of calls.filter((one) => one.request.id === (body as TimeoutBody).id))
+      turn.effects.push({ kind: 'send', to, body: request });
+    return [];
   }
   if (body.type === 'ApiAccepted') {
     accepted(turn, turn.event.from);
@@ -247,10 +256,22 @@ export function settled<S extends Connected>(
   }));
 }
 
+/** Whoever has asked hears nothing of it, and its timeout runs on (rest/with_retry.go). */
+function triesAgain<S extends Connected>(turn: Turn<S>, found: Call, { id, code, headers }: ApiResponse): boolean {
+  const seconds = code === 429 || code >= 500 ? headers?.['retry-after'] : undefined;
+  if (seconds === undefined || found.retries === 0) return false;
+  const { connection } = turn.state;
+  const calls = connection.calls.map((one) => (one === found ? { ...one, retries: one.retries - 1 } : one));
+  setConnection(turn, { ...connection, calls });
+  const again: TimeoutBody = { type: 'API_RETRY', id };
+  wake(turn, `again/${id}`, Number(seconds) * 1_000_000, again);
+  return true;
+}
+
 /** Which requests have come to nothing, and why in the words of Go's net/http. */
 function endedBy<S extends Connected>(turn: Turn<S>, body: { readonly type: string }) {
   const { calls } = turn.state.connection;
-  const { id, peer } = body as { readonly id?: string; readonly peer?: string };
+  const { id, peer, why } = body as { readonly id?: string; readonly why?: string; readonly peer?: string };
   const said = (why: string) => (one: Call) =>
     `${verbOf(one.request.method)} "${one.request.path}": ${why}`;
   switch (body.type) {
@@ -267,7 +288,7 @@ function endedBy<S extends Connected>(turn: Turn<S>, body: { readonly type: stri
         ),
         isLost: true,
         error: (one: Call) =>
-          said(id === '' && !one.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused')(one),
+          said(why ?? (id === '' && !one.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'))(one),
       };
     case 'UNREACHABLE':
       return {
@@ -300,10 +321,19 @@ export function isWatch({ path }: ApiRequest): boolean {
   return /[?&]watch=(true|1)(&|$)/.test(path);
 }
 
+/** The server says it in plain text, and the client makes a Status of it (NewGenericServerResponse). */
+const TOO_MANY = {
+  kind: 'Status',
+  reason: 'TooManyRequests',
+  message: 'the server has received too many requests and has asked us to try again later',
+  code: 429,
+};
+
 function answerOf(
   { what, request }: Call,
-  { code, body, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
+  { code, body: said, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
 ): Answer {
+  const body = code === 429 && typeof said === 'string' ? TOO_MANY : said;
   const error = code < 400 ? '' : ((body as Status | null)?.message ?? String(body));
   return { what, request, code, body, error, warnings };
 }

@@ -124,6 +124,7 @@ export function listen<S extends Connected>(turn: Turn<S>): News | null {
     case 'ApiRefused':
     case 'ApiAccepted':
     case 'API_DIAL':
+    case 'API_RETRY':
     case 'API_TIMEOUT':
     case 'UNREACHABLE': {
       const answers: Answer[] = [];

@@ -169,3 +169,6 @@ export const FLOW_OBJECTS = [
   schema(9900, ['global-default'], 'ByUser', allOf(...EVERYBODY)),
   schema(10000, ['catch-all'], 'ByUser', allOf(...EVERYBODY)),
 ];
+
+/** Nobody can change these, or be without them. */
+export const MANDATORY = FLOW_OBJECTS.filter(({ metadata }) => ['exempt', 'catch-all'].includes(metadata.name));

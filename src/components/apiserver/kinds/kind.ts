@@ -46,13 +46,14 @@ export interface Kind extends Resource {
   readonly trigger: string;
   /** Seconds that it gets to end by itself, of those that were asked for; null = it goes at once. */
   readonly grace: ((object: KubeObject, asked: number | undefined) => number) | null;
-  /** Gives it what may be given only once, such as an address; null = it needs nothing. `draw` = a number below a bound. */
+  /** Gives it what may be given only once, such as an address; null = it needs nothing. `draw` = a number below a bound; a text = nothing is left. */
   readonly allocated:
     | ((
         object: KubeObject,
         others: readonly KubeObject[],
         draw: (below: number) => number,
-      ) => KubeObject | Causes)
+        range: AddressRange,
+      ) => KubeObject | Causes | string)
     | null;
   /** PUT creates what does not exist. */
   readonly isCreatedByUpdate: boolean;
@@ -77,6 +78,12 @@ export interface ScalePaths {
   readonly specReplicasPath: string;
   readonly statusReplicasPath: string;
   readonly labelSelectorPath?: string;
+}
+
+/** Of --service-cluster-ip-range, as numbers. */
+export interface AddressRange {
+  readonly base: number;
+  readonly size: number;
 }
 
 type Given = Pick<Kind, 'apiVersion' | 'kind' | 'resource' | 'isNamespaced'> & Partial<Kind>;

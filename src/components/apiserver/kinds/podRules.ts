@@ -240,7 +240,15 @@ function containerCauses(
     ]),
     ...oneOf(`${field}.imagePullPolicy`, imagePullPolicy, ['Always', 'IfNotPresent', 'Never']),
     ...resourceCauses(resources, `${field}.resources`),
+    ...(isPrivileged(container) ? [forbiddenField(`${field}.securityContext.privileged`, BY_POLICY)] : FINE),
   ];
+}
+
+/** A server with --allow-privileged overlooks this cause, in whatever kind it is found. */
+export const BY_POLICY = 'disallowed by cluster policy';
+
+function isPrivileged(container: object): boolean {
+  return (container as { securityContext?: { privileged?: boolean } }).securityContext?.privileged === true;
 }
 
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];

@@ -1,3 +1,4 @@
+import type { AddressRange } from './kind';
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, Service } from '../../../kube/types';
 import {
@@ -177,8 +178,19 @@ function addressChange({ clusterIPs = [] }: Spec, old: Spec | undefined): Causes
 
 /** --service-node-port-range. */
 const NODE_PORTS = { first: 30_000, last: 32_767 };
-/** --service-cluster-ip-range, without the addresses of the network itself and of its broadcast. */
-const IN_RANGE = /^None$|^10\.96\.(?!0\.0$|255\.255$)/;
+export function numberOfAddress(address: string): number {
+  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+}
+
+export function addressAt({ base }: AddressRange, offset: number): string {
+  return [24, 16, 8, 0].map((bits) => ((base + offset) >>> bits) & 255).join('.');
+}
+
+/** Without the addresses of the network itself and of its broadcast. */
+function isWithin({ base, size }: AddressRange, address: string): boolean {
+  const offset = numberOfAddress(address) - base;
+  return address === 'None' || (offset > 0 && offset < size - 1);
+}
 
 function portRefusal(port: number, taken: ReadonlySet<number | undefined>): string {
   const { first, last } = NODE_PORTS;
@@ -188,20 +200,22 @@ function portRefusal(port: number, taken: ReadonlySet<number | undefined>): stri
 }
 
 /**
- * Gives a service its address and ports; `others` = all services, `draw` = a number from 0 on below a bound. The
- * range of addresses is 10.96.0.0/16, of which the first 256 are left to those who choose by hand
- * (core/service/ipallocator).
+ * Gives a service its address and ports; `others` = all services, `draw` = a number from 0 on below a bound.
  */
 function allocated(
   object: KubeObject,
   others: readonly KubeObject[],
   draw: (below: number) => number,
-): KubeObject | Causes {
+  range: AddressRange,
+): KubeObject | Causes | string {
   const spec = specOf(object);
   if (spec.type === 'ExternalName') return object;
   const rest = others.filter(({ metadata }) => metadata.uid !== object.metadata.uid).map(specOf);
-  const address = addressFor(spec, new Set(rest.map(({ clusterIP }) => clusterIP)), draw);
-  if (address === null || !IN_RANGE.test(address)) {
+  const address = addressFor(spec, new Set(rest.map(({ clusterIP }) => clusterIP)), draw, range);
+  if (address === '') return 'failed to allocate a serviceIP: range is full';
+  // It keeps what it has, though the server may have another range by now.
+  const isKept = others.some((one) => one.metadata.uid === object.metadata.uid && specOf(one).clusterIP === address);
+  if (address === null || !(isKept || isWithin(range, address))) {
     const why = `failed to allocate IP ${spec.clusterIP}: ${address === null ? 'provided IP is already allocated' : 'the provided network does not match the current range'}`;
     return [invalidValue('spec.clusterIPs', [spec.clusterIP], why)];
   }
@@ -228,18 +242,24 @@ function allocated(
     : withField(object, 'spec', { ...spec, ...given });
 }
 
-/** null = it is somebody else's. */
+/** null = it is somebody else's; '' = none is left. */
 function addressFor(
   { clusterIP = '' }: Spec,
   taken: ReadonlySet<string | undefined>,
   draw: (below: number) => number,
+  range: AddressRange,
 ): string | null {
   if (clusterIP === 'None') return clusterIP;
   if (clusterIP !== '') return taken.has(clusterIP) ? null : clusterIP;
-  let address: string;
-  do address = `10.96.${1 + draw(255)}.${1 + draw(254)}`;
-  while (taken.has(address));
-  return address;
+  // The lowest are left to those who choose by hand, while there are others (core/service/ipallocator).
+  const low = range.size <= 32 ? 0 : Math.min(Math.max(16, range.size / 16), 256);
+  const high = range.size - 2 - low;
+  const first = draw(high);
+  for (let i = 0; i < high + low; i += 1) {
+    const address = addressAt(range, 1 + (i < high ? low + ((first + i) % high) : i - high));
+    if (!taken.has(address)) return address;
+  }
+  return '';
 }
 
 function freePort(taken: ReadonlySet<number | undefined>, draw: (below: number) => number): number {

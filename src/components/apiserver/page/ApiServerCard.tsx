@@ -1,3 +1,4 @@
+import { AuditLog, Options, Seats, TokenFile } from './ServerSettings';
 import { select } from '../../../store/store';
 import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
 import { EntityLink, Fields, ProcessCard } from '../../../ui/card';
@@ -6,6 +7,9 @@ import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { short } from '../../explanation';
 import type { ApiServerView } from '../types';
 
+/** A flood brings hundreds. */
+const LISTED = 8;
+
 /** What a kube-apiserver is asked now, and who watches what. Its newest answers follow with their codes. */
 export default function ApiServerCard({ id }: { id: string }) {
   const words = apiServerTexts[useOrreryState(({ view }) => view.lang)];
@@ -13,10 +17,16 @@ export default function ApiServerCard({ id }: { id: string }) {
     <ProcessCard
       id={id}
       kind="apiserver"
-      sentence={({ isReady }) => (isReady ? words.ready : words.filling)}
+      sentence={({ isReady, barred }) => words[barred ?? (isReady ? 'ready' : 'filling')]}
     >
       {(server) => (
         <>
+          {server.failure !== '' && (
+            <section className="server-failure">
+              <h3>{words.failed}</h3>
+              <pre lang="en">{server.failure}</pre>
+            </section>
+          )}
           <section>
             <Fields
               rows={[
@@ -25,11 +35,17 @@ export default function ApiServerCard({ id }: { id: string }) {
               ]}
             />
           </section>
+          <div key={id} className="server-settings">
+            <Options server={server} />
+            <TokenFile server={server} />
+            <Seats server={server} />
+            <AuditLog server={server} />
+          </div>
           {server.requests.length > 0 && (
             <section>
               <h3>{words.requests}</h3>
               <ul className="times">
-                {server.requests.map(({ id: request, since, label, from, stage }) => (
+                {server.requests.slice(0, LISTED).map(({ id: request, since, label, from, stage }) => (
                   <li key={request}>
                     <time>{printTime(since)}</time>
                     <span className="mono">
@@ -41,6 +57,7 @@ export default function ApiServerCard({ id }: { id: string }) {
                   </li>
                 ))}
               </ul>
+              {server.requests.length > LISTED && <p>{words.more(server.requests.length - LISTED)}</p>}
             </section>
           )}
           <Answers id={id} />
@@ -100,6 +117,10 @@ export const apiServerTexts = {
   en: {
     ready: 'Answers. Everybody talks to each other through it.',
     filling: 'Runs, and cannot answer yet: it reads everything from etcd first.',
+    loopback: 'Runs, and nobody reaches it: it listens on its own machine alone.',
+    'self-signed': 'Runs, and no client trusts it: it has signed its certificate itself.',
+    failed: 'Why it does not start',
+    more: (count: number) => `and ${count} more`,
     revision: 'revision',
     requests: 'Requests that it works on',
     answers: 'Last answers',
@@ -108,6 +129,10 @@ export const apiServerTexts = {
   ko: {
     ready: '응답하고 있어요. 모두가 이곳을 거쳐 이야기해요.',
     filling: '돌고 있지만 아직 답하지 못해요. etcd에서 모두 읽는 중이에요.',
+    loopback: '돌고 있지만 아무도 닿지 못해요. 자기 머신 안에서만 연결을 받아요.',
+    'self-signed': '돌고 있지만 클라이언트가 믿지 않아요. 인증서에 스스로 서명했어요.',
+    failed: '시작하지 못하는 이유',
+    more: (count: number) => `외 ${count}개`,
     revision: '리비전',
     requests: '처리 중인 요청',
     answers: '마지막 응답',

@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../../kernel/sha256';
 import { note } from '../../../kube/daemon';
-import { microTimestamp } from '../../../kube/time';
+import { microTime } from '../../../kube/time';
 import type { Status } from '../../../kube/types';
 import type { AuditEvent, InFlight, Reply, RequestInfo, Verdict } from '../types';
 import type { AuditRule } from '../verbs';
@@ -47,8 +47,8 @@ export function record(turn: ServerTurn, flight: InFlight, stage: AuditEvent['st
     ...(userAgent !== undefined && { userAgent }),
     ...(info.isResource && { objectRef: referenceOf(flight) }),
     ...(reply !== undefined && outcomeOf(rule, flight, reply)),
-    requestReceivedTimestamp: microTimestamp(epoch, flight.since),
-    stageTimestamp: microTimestamp(epoch, turn.now),
+    requestReceivedTimestamp: microTime(epoch, flight.since),
+    stageTimestamp: microTime(epoch, turn.now),
     ...(Object.keys(annotations).length > 0 && { annotations }),
   };
   note(turn, 'audited', { ...event });

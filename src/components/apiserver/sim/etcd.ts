@@ -13,6 +13,8 @@ import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../t
 export type ServerTurn = Turn<ApiServerState>;
 
 export const REGISTRY = '/registry/';
+/** What lies here is no object of the API: see `advertising.ts`. */
+export const MASTER_LEASES = `${REGISTRY}masterleases/`;
 
 /** Asks etcd; `purpose` = the request in flight that needs the answer, '' = the server itself. */
 export function askEtcd(

@@ -1,3 +1,4 @@
+import { record } from './audit';
 import type { SortedMap } from '../../../kernel/sortedMap';
 import type { ApiWatch, WatchedChange } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
@@ -219,6 +220,7 @@ export function closeWatchers(
     for (const watcher of some) {
       if (left.includes(watcher)) continue;
       turn.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
+      if (watcher.audited) record(turn, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
       const last = watcher.wantsBookmarks
         ? [bookmark(watcher.kind, turn.state.cache.revision)]
         : [];

@@ -1,3 +1,4 @@
+import { addressAt } from '../kinds/serviceKind';
 import type { ApiRequest } from '../../../kube/api';
 import { pathOf } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
@@ -96,7 +97,6 @@ const FOUNDED = [
         labels: { component: 'apiserver', provider: 'kubernetes' },
       },
       spec: {
-        clusterIP: '10.96.0.1',
         ports: [{ name: 'https', port: 443, protocol: 'TCP', targetPort: 6443 }],
       },
     },
@@ -146,7 +146,7 @@ export function founding(turn: ServerTurn): ApiRequest | null {
       },
       method: 'POST',
       path: pathOf(kind, { namespace: metadata.namespace }),
-      body: object,
+      body: resource === 'services' && 'spec' in object ? { ...object, spec: { ...object.spec, clusterIP: addressAt(state.options.services, 1) } } : object,
     };
   }
   return null;

@@ -1,3 +1,9 @@
+import { goDuration } from '../flags';
+import { audit, recordAnswer } from './audit';
+import { seat } from './fairness';
+import { HEALTH, health } from './health';
+import { patienceOf } from './options';
+import { badRequest } from './status';
 import { assert } from '../../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../../kube/api';
 import { note, wake } from '../../../kube/daemon';
@@ -37,15 +43,15 @@ const PASSED: Verdict = { event: 'PASSED' };
 
 /** One rule for each stage; those whose rules are not modelled let everything pass, and the README names them. */
 const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
-  cors: ({ state }, flight) => cors(state.options, flight),
+  cors: ({ state }, flight) => badTimeout(flight) ?? cors(state.options, flight),
   // A balancer sends nobody to a server that is not ready yet: here they wait.
   authentication: (turn, flight) =>
-    turn.state.isServing || flight.request.client === turn.self
+    turn.state.isServing || flight.request.client === turn.self || HEALTH.test(flight.info.path)
       ? authenticate(turn, flight)
       : { event: 'WAITS' },
-  audit: () => PASSED,
+  audit,
   impersonation: impersonate,
-  fairness: () => PASSED,
+  fairness: seat,
   authorization: () => PASSED,
   routing: route,
   negotiation: (_turn, flight) => {
@@ -62,8 +68,25 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   reading: read,
 };
 
-/** How long a request may take: handlers of writes give up before the server does (endpoints/handlers/create.go, requestTimeoutUpperBound; --request-timeout). */
-const MOST = { write: 34_000_000, read: 60_000_000 };
+/** Handlers of writes give up before the server does (endpoints/handlers/create.go, requestTimeoutUpperBound). */
+const WRITE_MOST = 34_000_000;
+
+function timeFor({ state }: ServerTurn, { info, stage }: InFlight): number {
+  const patience = patienceOf(state.options, info);
+  return stage === 'reading' || stage === 'fairness' ? patience : Math.min(patience, WRITE_MOST);
+}
+
+/** One timer serves all requests: it rings no later than one that comes now could be due. */
+function watchDeadlines(turn: ServerTurn, due: readonly number[] = []): void {
+  const after = Math.min(turn.state.options['request-timeout'], WRITE_MOST, ...due);
+  wake(turn, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
+}
+
+function badTimeout({ info: { query, verb } }: InFlight): Verdict | null {
+  const asked = query.timeout && verb !== 'watch' ? goDuration(query.timeout) : 0;
+  if (typeof asked === 'number') return null;
+  return refuse(badRequest(`invalid timeout specified in the request URL - ${asked.message}`));
+}
 
 /** A request arrives. */
 export function receive(turn: ServerTurn, request: ApiRequest): void {
@@ -92,7 +115,8 @@ export function receive(turn: ServerTurn, request: ApiRequest): void {
     warnings: [],
   };
   const { inFlight } = turn.state;
-  if (inFlight.length === 0) wake(turn, 'deadline', MOST.write, { type: 'DEADLINE' });
+  if (inFlight.length === 0) watchDeadlines(turn);
+  if (flight.info.query.timeout) wake(turn, `deadline/${request.id}`, timeFor(turn, flight), { type: 'DEADLINE' });
   turn.state = { ...turn.state, inFlight: [...inFlight, flight] };
   advance(turn, flight);
 }
@@ -147,7 +171,7 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { code, body, headers } = presented(turn, flight, answer);
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
-  const why = code >= 400 ? { stage, message: (body as Status).message ?? '' } : {};
+  const why = code >= 400 ? { stage, message: typeof body === 'string' ? body.trim() : ((body as Status).message ?? '') } : {};
   note(turn, 'replied', {
     request: request.id,
     method: request.method,
@@ -155,6 +179,7 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
     code,
     ...why,
   });
+  recordAnswer(turn, flight, answer);
   // What it has asked itself it does not send over the network.
   if (request.client === turn.self) {
     if (resumeWaiting(turn, request.id, answer)) return;
@@ -256,23 +281,22 @@ export function resumeReaders(turn: ServerTurn): void {
 /** Nobody waits for ever. */
 export function expire(turn: ServerTurn): void {
   for (const flight of turn.state.inFlight) {
-    const isRead = flight.stage === 'reading';
-    if (flight.since + (isRead ? MOST.read : MOST.write) > turn.now) continue;
+    const time = timeFor(turn, flight);
+    // An answer to the server itself may have ended another one of these.
+    if (flight.since + time > turn.now || !turn.state.inFlight.includes(flight)) continue;
     dropCalls(turn, flight.request.id);
-    const message = isRead
+    const message = time !== WRITE_MOST
       ? 'Timeout: request did not complete within the allotted timeout'
       : 'Timeout: request did not complete within requested timeout - context deadline exceeded';
     reply(turn, flight, refusal(timeout(message)));
   }
-  const due = turn.state.inFlight.map(
-    ({ since, stage }) => since + (stage === 'reading' ? MOST.read : MOST.write),
-  );
-  if (due.length > 0) wake(turn, 'deadline', Math.min(...due) - turn.now, { type: 'DEADLINE' });
+  const due = turn.state.inFlight.map((one) => one.since + timeFor(turn, one) - turn.now);
+  if (due.length > 0) watchDeadlines(turn, due);
 }
 
 function route(turn: ServerTurn, flight: InFlight): Verdict {
   const { info } = flight;
-  if (!info.isResource) return { event: 'ANSWERED', reply: answerPath(turn, flight) };
+  if (!info.isResource) return health(turn, flight) ?? { event: 'ANSWERED', reply: answerPath(turn, flight) };
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
   const kind = kindAt(apiVersion, info.resource) ?? customKindAt(turn, info, flight.request);
   const { subresource, verb, namespace, name } = info;
@@ -303,7 +327,6 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
 
 /** Paths that name no resource (pkg/server/mux: what nobody serves is told in plain text). */
 function answerPath(turn: ServerTurn, { info, request }: InFlight): Reply {
-  if (HEALTH.has(info.path)) return { code: 200, body: 'ok' };
   const accept = request.headers?.accept ?? '';
   const kinds = [...VERSIONS, ...customKinds(turn)];
   return (
@@ -312,4 +335,3 @@ function answerPath(turn: ServerTurn, { info, request }: InFlight): Reply {
   );
 }
 
-const HEALTH = new Set(['/healthz', '/livez', '/readyz']);

@@ -1,3 +1,4 @@
+import { record } from './audit';
 import { drawInteger } from '../../../kernel/draw';
 import type { ApiResponse } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
@@ -262,10 +263,12 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     kind,
     info,
     from: startsWhole ? 0 : asked,
+    ...(turn.state.options.audit !== null && { audited: flight }),
     wantsBookmarks: allowWatchBookmarks === 'true',
     asTable: wantsTable(request.headers?.accept),
   };
-  const head: ApiResponse = { type: 'ApiResponse', id: request.id, code: 200, body: null };
+  const head: ApiResponse = { type: 'ApiResponse', id: request.id, code: 200, body: null, ...(flight.headers && { headers: flight.headers }) };
+  record(turn, flight, 'ResponseStarted', { code: 200, body: '' });
   turn.effects.push({ kind: 'send', to: request.client, body: head });
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };

@@ -1,3 +1,5 @@
+import { advertise, advertised } from './advertising';
+import { concernsFairness, NO_FAIRNESS, nextSeated, type QueueOver, shareSeats, turnAway } from './fairness';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
@@ -7,7 +9,7 @@ import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
 import type { ApiServerState, EtcdCall } from '../types';
-import { changed, type FlagChanges } from '../verbs';
+import { type AuditPolicy, changed, type FlagChanges } from '../verbs';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
 import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
@@ -46,7 +48,7 @@ export const apiServer: Component<ApiServerState> = {
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
     if (body.type !== 'FLAGS') return living.react(state, event);
-    const machine = { ...state.machine, flags: changed(state.machine.flags, body.set) };
+    const machine = { ...state.machine, flags: changed(state.machine.flags, body.set), audit: body.audit ?? state.machine.audit };
     // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
     const replaced = { ...state, machine, failure: null, status: 'running' } as const;
     return living.react(replaced, { ...event, body: { type: 'EXIT' } });
@@ -55,7 +57,7 @@ export const apiServer: Component<ApiServerState> = {
 
 type Edit =
   | { readonly type: 'TOKENS'; readonly file: string }
-  | { readonly type: 'FLAGS'; readonly set: FlagChanges };
+  | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
 
 /** CrashLoopBackOff: 10 s, doubled up to 5 min (pkg/kubelet/kubelet.go). */
 function failToStart(turn: ServerTurn, why: string): void {
@@ -77,6 +79,8 @@ const living = processOf<ApiServerState>({
     compactor: { time: 0, revision: 0 },
     founded: 0,
     stocking: 0,
+    masterLease: 0,
+    fairness: NO_FAIRNESS,
     isServing: false,
   }),
   start: (turn) => {
@@ -91,7 +95,9 @@ const living = processOf<ApiServerState>({
     compactLater(turn);
   },
   hear: (turn) => {
+    if (isBarred(turn)) return;
     hear(turn);
+    for (let next = nextSeated(turn); next !== null; next = nextSeated(turn)) advance(turn, next);
     stockUp(turn);
     const own = founding(turn);
     if (own !== null) receive(turn, own);
@@ -114,6 +120,23 @@ function letIn(turn: ServerTurn): void {
   tendDefinitions(turn);
   for (const flight of turn.state.inFlight)
     if (flight.stage === 'authentication') advance(turn, flight);
+  askItself(turn, advertise(turn));
+}
+
+function askItself(turn: ServerTurn, requests: readonly ApiRequest[]): void {
+  for (const request of requests) receive(turn, request);
+}
+
+const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+
+/** It runs, but nothing listens where the client calls, or the client does not believe who answers. */
+function isBarred({ state, event, effects }: ServerTurn): boolean {
+  const { barred } = state.options;
+  if (barred === null || !['ApiRequest', 'ApiDial'].includes(event.body.type)) return false;
+  const { id = '' } = event.body as Partial<ApiRequest>;
+  const body: ApiRefused = { type: 'ApiRefused', id, ...(barred === 'self-signed' && { why: UNTRUSTED }) };
+  effects.push({ kind: 'send', to: event.from, body });
+  return true;
 }
 
 function tendDefinitions(turn: ServerTurn): void {
@@ -156,6 +179,14 @@ function hear(turn: ServerTurn): void {
       turn.state = { ...turn.state, founded: 0, stocking: 0 };
       wake(turn, 'tend', TENDING, { type: 'TEND' });
       return;
+    case 'ADVERTISE':
+      askItself(turn, advertise(turn));
+      return;
+    case 'QUEUE_OVER': {
+      const flight = turn.state.inFlight.find(({ request }) => request.id === (body as QueueOver).id);
+      if (flight?.flow) reply(turn, flight, turnAway(turn, flight.flow, 'time-out'));
+      return;
+    }
     case 'STOCK':
       turn.state = { ...turn.state, stocking: 0 };
       return;
@@ -190,6 +221,7 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
     return;
   }
   const { response } = answer;
+  if (call.what === 'masterLease') askItself(turn, advertised(turn, answer));
   if (call.what === 'stock') stocked(turn, response as TxnResponse | undefined);
   // What the server does by itself it tries again at its own time, but for a lease and for the cache: others wait for them.
   if (response === undefined) {
@@ -199,6 +231,7 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
   }
   if (call.what === 'fill') {
     filled(turn, response as RangeResponse);
+    askItself(turn, shareSeats(turn));
     resumeReaders(turn);
   } else if (call.what === 'lease') {
     leased(turn, response as Extract<KvResponse, { op: 'leaseGrant' }>);

@@ -1,3 +1,4 @@
+import { BY_POLICY } from '../kinds/podRules';
 import { isSameJson } from '../../../kernel/json';
 import { timestamp } from '../../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../../kube/types';
@@ -392,7 +393,7 @@ function patched(flight: InFlight, expected: Expected, before: KubeObject): Type
       );
 }
 
-export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
+export function validate(turn: ServerTurn, flight: InFlight): Verdict {
   const { object, existing, info, kind: found } = flight;
   const kind = found as Kind; // routing has found it
   if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
@@ -400,7 +401,7 @@ export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
   const causes: Causes = [
     ...metadataCauses(object, existing, kind.name),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
-  ];
+  ].filter(({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)));
   if (causes.length > 0) return refuse(invalid(kind, object.metadata.name, causes));
   const warnings = [...new Set([...flight.warnings, ...kind.warned(object, existing)])];
   return { event: 'PASSED', flight: { ...flight, warnings } };

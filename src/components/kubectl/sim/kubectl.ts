@@ -51,10 +51,14 @@ function hear(turn: KubectlTurn): void {
       return;
     case 'ASK': {
       const { ask } = body;
-      const request = call(turn, ask, { type: 'ASKED' });
+      // Whoever asks by hand wants to see a 429, too.
+      const request = call(turn, { ...ask, retries: 0 }, { type: 'ASKED' });
       note(turn, 'asked', { request, method: ask.method, path: ask.path });
       return;
     }
+    case 'FLOOD':
+      for (let i = 0; i < body.callers; i += 1) flood(turn, body);
+      return;
     case 'HANG_UP':
       hangUp(turn, body.request);
       return;
@@ -72,6 +76,13 @@ function hear(turn: KubectlTurn): void {
   }
 }
 
+type Flood = Extract<KubectlBody, { readonly type: 'FLOOD' }>;
+
+function flood(turn: KubectlTurn, wanted: Flood): void {
+  const rest: Flood = { ...wanted, rounds: wanted.rounds - 1 };
+  if (wanted.rounds > 0) call(turn, wanted.ask, rest);
+}
+
 const NOTHING: Heard = { code: 200, body: null, error: '', warnings: [] };
 
 function hearAnswer(turn: KubectlTurn, answer: Answer): void {
@@ -80,6 +91,7 @@ function hearAnswer(turn: KubectlTurn, answer: Answer): void {
     if (code === 200) run(turn, { verb: 'apply', objects: turn.state.objects, file: OBJECTS });
     else wake(turn, 'ready', PATIENCE, { type: 'READY' });
   }
+  if (what.type === 'FLOOD') flood(turn, what as Flood);
   if (what.type === 'ASKED' && code === 0) note(turn, 'unanswered', { request: request.id, error });
   // A watch has begun; what it tells comes by itself.
   if (what.type !== 'FOR_COMMAND' || (isWatch(request) && error === '')) return;

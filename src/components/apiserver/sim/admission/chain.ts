@@ -1,3 +1,4 @@
+import { failure } from '../status';
 import type { KubeObject } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
 import type { InFlight, User, Verdict } from '../../types';
@@ -36,7 +37,8 @@ export function admit(turn: ServerTurn, from: InFlight): Verdict {
   if (kind.allocated === null || object === null || info.verb === 'delete')
     return { event: 'PASSED', flight };
   const others = objectsUnder(turn, kind.prefix);
-  const given = kind.allocated(object, others, (below) => drawBelow(turn, below));
+  const given = kind.allocated(object, others, (below) => drawBelow(turn, below), turn.state.options.services);
+  if (typeof given === 'string') return refuse(failure(500, 'InternalError', `Internal error occurred: ${given}`));
   return 'metadata' in given
     ? { event: 'PASSED', flight: { ...flight, object: given } }
     : refuse(invalid(kind, object.metadata.name, given));

@@ -1,0 +1,244 @@
+import { type ReactNode, useId, useState } from 'react';
+import { obstacleToActing } from '../../../store/acting';
+import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
+import { printTime } from '../../../ui/narration';
+import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { TableHead } from '../../../ui/TableHead';
+import type { Action } from '../../list';
+import { flagOf } from '../flags';
+import type { ApiServerView } from '../types';
+import { AUDIT_LEVELS, changed, FLAG_NAMES, type FlagChanges, READ_POLICY, READ_TOKENS } from '../verbs';
+import './serverSettings.css';
+
+/** What one can set on an API server's card. Each part is folded away, and costs nothing until it is opened. */
+
+interface Props {
+  readonly server: ApiServerView;
+}
+
+function useWords() {
+  return settingsTexts[useOrreryState(({ view }) => view.lang)];
+}
+
+function Fold({ name, children }: { name: 'options' | 'tokens' | 'seats' | 'audit'; children: ReactNode }) {
+  const words = useWords();
+  const [isOpen, setOpen] = useState(false);
+  const isOver = useOrreryState(obstacleToActing) !== 'none';
+  return (
+    <details className="raw" data-fold={name} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{words[name]}</summary>
+      {isOpen && children}
+      {isOpen && isOver && <p>{words.over}</p>}
+    </details>
+  );
+}
+
+/** `action` null = there is nothing to do yet. */
+function Deed(props: { action: Action | null; label: string; onDone?: () => void; children?: ReactNode }) {
+  const { action, label, onDone, children } = props;
+  const { session } = useOrrery();
+  const obstacle = useOrreryState(obstacleToActing);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (action !== null) void session.act([action]).then(onDone);
+      }}
+    >
+      {children}
+      <footer>
+        <button type="submit" className="btn" disabled={action === null || obstacle !== 'none'}>
+          {label}
+        </button>
+      </footer>
+    </form>
+  );
+}
+
+export function Options({ server: { name: target, machine } }: Props) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const words = settingsTexts[lang];
+  const id = useId();
+  const [typed, setTyped] = useState<FlagChanges>({});
+  const draft = changed(machine.flags, typed);
+  const edited = FLAG_NAMES.filter((name) => draft[name] !== machine.flags[name]);
+  const set = Object.fromEntries(edited.map((name) => [name, draft[name] ?? null]));
+  return (
+    <Fold name="options">
+      <Deed action={edited.length === 0 ? null : { do: 'flags', target, set }} label={words.restartWith} onDone={() => setTyped({})}>
+        <p>{words.empty}</p>
+        {FLAG_NAMES.map((name) => {
+          const { usual, does, ignored } = flagOf(name);
+          return (
+            <div key={name} className={edited.includes(name) ? 'setting edited' : 'setting'}>
+              <label className="mono" lang="en">
+                --{name}
+                <input
+                  value={draft[name] ?? ''}
+                  placeholder={usual}
+                  maxLength={2_000}
+                  spellCheck={false}
+                  autoCapitalize="off"
+                  aria-describedby={id + name}
+                  onChange={(event) => setTyped({ ...typed, [name]: event.target.value || null })}
+                />
+              </label>
+              <p id={id + name}>
+                {does[lang]} {ignored?.is(draft) && <em>{ignored[lang]}</em>}
+              </p>
+            </div>
+          );
+        })}
+      </Deed>
+    </Fold>
+  );
+}
+
+/** Saving and restarting are two deeds, so that one can see that the first alone changes nothing. */
+export function TokenFile({ server: { name: target, machine, tokenUsers, status } }: Props) {
+  const words = useWords();
+  const [file, setFile] = useState<string | null>(null);
+  const set = machine.flags['token-auth-file'] ? {} : READ_TOKENS;
+  return (
+    <Fold name="tokens">
+      <Deed action={file === null ? null : { do: 'tokens', target, file }} label={words.save} onDone={() => setFile(null)}>
+        <textarea
+          className="mono"
+          aria-label={words.tokens}
+          rows={3}
+          maxLength={20_000}
+          spellCheck={false}
+          autoCapitalize="off"
+          placeholder={'token,user,uid,"group1,group2"'}
+          value={file ?? machine.tokens ?? ''}
+          onChange={(event) => setFile(event.target.value)}
+        />
+      </Deed>
+      <Deed action={machine.tokens === null ? null : { do: 'flags', target, set }} label={words.reread}>
+        {status !== 'stopped' && <p>{words.knows(tokenUsers.join(', '))}</p>}
+      </Deed>
+    </Fold>
+  );
+}
+
+/** More than the 98 seats of workload-high and the 6 × 50 places of one flow, and more than 400 plain reads. */
+const FLOOD = { do: 'flood', callers: 450, rounds: 1, path: '/api/v1/pods' } as const;
+
+export function Seats({ server: { levels } }: Props) {
+  const words = useWords();
+  return (
+    <Fold name="seats">
+      <table className="small">
+        <TableHead columns={words.columns} />
+        <tbody className="mono">
+          {levels.map(({ name, seats, seated, waiting, rejected }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{seats === null ? seated : `${seated}/${seats}`}</td>
+              <td>{waiting}</td>
+              <td className={rejected > 0 ? 'no' : ''}>{rejected}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <Deed action={FLOOD} label={words.flood(FLOOD.callers)}>
+        <p>{words.flooding}</p>
+      </Deed>
+    </Fold>
+  );
+}
+
+export function AuditLog({ server: { id, name: target, machine } }: Props) {
+  const words = useWords();
+  const [level, setLevel] = useState<(typeof AUDIT_LEVELS)[number]>('Metadata');
+  const rules = [{ level: 'None', resources: [{ group: 'coordination.k8s.io' }] }, { level }] as const;
+  const audit = { omitStages: ['RequestReceived'], rules } as const;
+  return (
+    <Fold name="audit">
+      {machine.audit === null ? <p>{words.unaudited}</p> : <AuditLines id={id} />}
+      <Deed action={{ do: 'flags', target, set: READ_POLICY, audit }} label={words.restartAudited}>
+        <label className="setting">
+          {words.level}
+          {/* It has no other options. */}
+          <select value={level} onChange={(event) => setLevel(event.target.value as typeof level)}>
+            {AUDIT_LEVELS.map((one) => (
+              <option key={one}>{one}</option>
+            ))}
+          </select>
+        </label>
+      </Deed>
+    </Fold>
+  );
+}
+
+function AuditLines({ id }: { id: string }) {
+  const words = useWords();
+  const [word, setWord] = useState('');
+  const isStill = useIsStill();
+  const lines = useAnswer('auditLog', isStill ? { id, word } : null, `${useMoment()} ${id} ${word}`);
+  if (!isStill) return <p>{words.pause}</p>;
+  return (
+    <>
+      <input type="search" aria-label={words.find} placeholder={words.find} value={word} onChange={(event) => setWord(event.target.value)} />
+      {lines?.length === 0 && <p>{words.noLines}</p>}
+      {lines?.map(({ at, line }) => (
+        <details key={line.auditID + line.stage} className="audit-line mono" lang="en">
+          <summary>
+            <span>
+              <b>{line.responseStatus?.code}</b> {line.verb} {line.requestURI.split('?')[0]}
+              <span className="answer">
+                {printTime(at)} {line.user.username}
+              </span>
+            </span>
+          </summary>
+          <pre>{JSON.stringify(line, null, 1)}</pre>
+        </details>
+      ))}
+    </>
+  );
+}
+
+export const settingsTexts = {
+  en: {
+    options: 'Options',
+    tokens: 'Token file',
+    seats: 'Seats',
+    audit: 'Audit log',
+    over: 'The run ends here. Go back, then act.',
+    empty: 'An empty field leaves its flag out: the grey default holds.',
+    restartWith: 'Restart with these',
+    save: 'Save the file',
+    reread: 'Restart and read it',
+    knows: (users: string) => `Known since its start: ${users || 'nobody'}.`,
+    columns: ['level', 'taken', 'wait', '429'],
+    flood: (count: number) => `Send ${count} requests`,
+    flooding: 'A controller gone wild lists all pods, many times at once. Who else has to wait?',
+    unaudited: 'Without a policy nothing is recorded.',
+    level: 'Record all but leases, at the level',
+    restartAudited: 'Restart with this policy',
+    pause: 'Pause to read the log.',
+    find: 'Find in the log',
+    noLines: 'No such line so far.',
+  },
+  ko: {
+    options: '옵션',
+    tokens: '토큰 파일',
+    seats: '좌석',
+    audit: '감사 로그',
+    over: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
+    empty: '칸을 비우면 그 플래그를 빼고 회색 기본값을 써요.',
+    restartWith: '이 값으로 재시작',
+    save: '파일 저장',
+    reread: '재시작해서 읽기',
+    knows: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
+    columns: ['레벨', '사용', '대기', '429'],
+    flood: (count: number) => `요청 ${count}개 보내기`,
+    flooding: '폭주한 컨트롤러가 파드 목록을 한꺼번에 여러 번 요청해요. 또 누가 기다리게 될까요?',
+    unaudited: '정책이 없으면 아무것도 기록하지 않아요.',
+    level: '리스를 뺀 모든 요청의 기록 수준',
+    restartAudited: '이 정책으로 재시작',
+    pause: '일시 정지하면 로그를 읽을 수 있어요.',
+    find: '로그에서 찾기',
+    noLines: '아직 그런 줄이 없어요.',
+  },
+};
