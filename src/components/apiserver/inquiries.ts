@@ -1,4 +1,3 @@
-import type { AuditEvent } from './types';
 import type { EntityId, EventId } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
 import { sinceStart } from '../../kube/time';
@@ -15,6 +14,7 @@ import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
 import { decode } from './sim/etcd';
 import { agesAt } from './sim/table';
+import type { AuditEvent } from './types';
 
 /** Who has made an object, and who ends it. */
 type Sentence = 'objectMade' | 'objectEnds' | 'objectGone';
@@ -115,13 +115,17 @@ interface Replied extends Pick<ApiRequest, 'method' | 'path'> {
   readonly code: number;
 }
 
-function auditLog({ history, step }: Moment, { id, word }: { readonly id: string; readonly word: string }) {
+function auditLog(
+  { history, step }: Moment,
+  { id, word }: { readonly id: string; readonly word: string },
+) {
   const found: { readonly at: number; readonly line: AuditEvent }[] = [];
   for (let event = step - 1; event >= 0 && found.length < ANSWERS; event -= 1) {
     const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
     if (to !== id) continue;
     for (const { reason, data } of notes.toReversed())
-      if (reason === 'audited' && JSON.stringify(data).includes(word)) found.push({ at, line: data as AuditEvent });
+      if (reason === 'audited' && JSON.stringify(data).includes(word))
+        found.push({ at, line: data as AuditEvent });
   }
   return found.slice(0, ANSWERS);
 }

@@ -123,7 +123,11 @@ export function* viewObjects(world: ClusterWorld): Iterable<readonly [string, Ob
 
 /** Everything under `/registry/`, in the order of its keys. */
 export function storedObjects(store: Mvcc | null): KubeObject[] {
-  return store === null ? [] : keysAt(store, prefixInterval(REGISTRY), store.revision).filter(({ key }) => !key.startsWith(MASTER_LEASES)).map(decode);
+  return store === null
+    ? []
+    : keysAt(store, prefixInterval(REGISTRY), store.revision)
+        .filter(({ key }) => !key.startsWith(MASTER_LEASES))
+        .map(decode);
 }
 
 function viewOf(object: KubeObject): ObjectView | null {

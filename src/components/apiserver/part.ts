@@ -1,4 +1,3 @@
-import { NO_FAIRNESS } from './sim/fairness';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
@@ -8,6 +7,7 @@ import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
 import { NO_CACHE } from './sim/cache';
+import { NO_FAIRNESS } from './sim/fairness';
 import { NO_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
 import type { ApiServerState, Machine } from './types';

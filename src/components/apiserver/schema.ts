@@ -3,7 +3,15 @@ import * as v from 'valibot';
 import { copiesOf } from '../spec';
 import { integer, name } from '../values';
 import type { ApiServerSpec } from './types';
-import { auditPolicy, READ_POLICY, READ_TOKENS, changed, type Flags, flagChanges, tokenFile } from './verbs';
+import {
+  auditPolicy,
+  changed,
+  type Flags,
+  flagChanges,
+  READ_POLICY,
+  READ_TOKENS,
+  tokenFile,
+} from './verbs';
 
 /** What kubeadm writes into the static pod (cmd/kubeadm/app/phases/controlplane/manifests.go), with the range that kind gives it. */
 const KUBEADM: Flags = {

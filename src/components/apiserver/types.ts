@@ -1,4 +1,3 @@
-import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AppendList } from '../../kernel/appendList';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EntityId, Micros } from '../../kernel/types';
@@ -8,6 +7,7 @@ import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
 import type { KvRequest, LocalRequest } from '../etcd/kv/types';
 import type { FlagValues } from './flags';
+import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
 import type { AuditPolicy, AuditRule, Flags } from './verbs';
 

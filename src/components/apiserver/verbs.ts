@@ -59,7 +59,9 @@ export const tokenFile = v.pipe(
 );
 
 const names = v.optional(v.array(text));
-const omitStages = v.optional(v.array(v.picklist(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])));
+const omitStages = v.optional(
+  v.array(v.picklist(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])),
+);
 export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
 
 /** A real Policy of audit.k8s.io can be pasted. The first rule that fits a request holds. */
@@ -75,7 +77,11 @@ export const auditPolicy = v.strictObject({
         userGroups: names,
         verbs: names,
         namespaces: names,
-        resources: v.optional(v.array(v.strictObject({ group: v.optional(text), resources: names, resourceNames: names }))),
+        resources: v.optional(
+          v.array(
+            v.strictObject({ group: v.optional(text), resources: names, resourceNames: names }),
+          ),
+        ),
         nonResourceURLs: names,
         omitStages,
       }),
@@ -124,7 +130,12 @@ const flags = verb('flags', {
   fields: { target: v.optional(name), set: flagChanges, audit: v.optional(auditPolicy) },
   takesRoles: false,
   refuses: unknownServer,
-  direct: (action, around) => toServers(action, around, { type: 'FLAGS', set: action.set, ...(action.audit && { audit: action.audit }) }),
+  direct: (action, around) =>
+    toServers(action, around, {
+      type: 'FLAGS',
+      set: action.set,
+      ...(action.audit && { audit: action.audit }),
+    }),
   words: {
     en: ({ target = 'apiserver', set }) =>
       `restart ${target}${listed(set, (flag) => `no ${flag}`)}`,

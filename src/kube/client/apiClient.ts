@@ -231,7 +231,9 @@ export function settled<S extends Connected>(
     return [answerOf(found, response)];
   }
   if (body.type === 'API_RETRY') {
-    for (const { request, to } of calls.filter((one) => one.request.id === (body as TimeoutBody).id))
+    for (const { request, to } of calls.filter(
+      (one) => one.request.id === (body as TimeoutBody).id,
+    ))
       turn.effects.push({ kind: 'send', to, body: request });
     return [];
   }
@@ -257,11 +259,17 @@ export function settled<S extends Connected>(
 }
 
 /** Whoever has asked hears nothing of it, and its timeout runs on (rest/with_retry.go). */
-function triesAgain<S extends Connected>(turn: Turn<S>, found: Call, { id, code, headers }: ApiResponse): boolean {
+function triesAgain<S extends Connected>(
+  turn: Turn<S>,
+  found: Call,
+  { id, code, headers }: ApiResponse,
+): boolean {
   const seconds = code === 429 || code >= 500 ? headers?.['retry-after'] : undefined;
   if (seconds === undefined || found.retries === 0) return false;
   const { connection } = turn.state;
-  const calls = connection.calls.map((one) => (one === found ? { ...one, retries: one.retries - 1 } : one));
+  const calls = connection.calls.map((one) =>
+    one === found ? { ...one, retries: one.retries - 1 } : one,
+  );
   setConnection(turn, { ...connection, calls });
   const again: TimeoutBody = { type: 'API_RETRY', id };
   wake(turn, `again/${id}`, Number(seconds) * 1_000_000, again);
@@ -271,7 +279,11 @@ function triesAgain<S extends Connected>(turn: Turn<S>, found: Call, { id, code,
 /** Which requests have come to nothing, and why in the words of Go's net/http. */
 function endedBy<S extends Connected>(turn: Turn<S>, body: { readonly type: string }) {
   const { calls } = turn.state.connection;
-  const { id, peer, why } = body as { readonly id?: string; readonly why?: string; readonly peer?: string };
+  const { id, peer, why } = body as {
+    readonly id?: string;
+    readonly why?: string;
+    readonly peer?: string;
+  };
   const said = (why: string) => (one: Call) =>
     `${verbOf(one.request.method)} "${one.request.path}": ${why}`;
   switch (body.type) {
@@ -288,7 +300,9 @@ function endedBy<S extends Connected>(turn: Turn<S>, body: { readonly type: stri
         ),
         isLost: true,
         error: (one: Call) =>
-          said(why ?? (id === '' && !one.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'))(one),
+          said(
+            why ?? (id === '' && !one.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'),
+          )(one),
       };
     case 'UNREACHABLE':
       return {

@@ -14,8 +14,12 @@ const FLOW = '/apis/flowcontrol.apiserver.k8s.io/v1';
 
 /** API servers over one member of etcd, and nobody who would talk in between. */
 function boot(apiserver: object = {}): KubeCluster {
-  const cluster = new KubeCluster({ ready: 0, cluster: { nodes: 0, etcd: { members: 1 }, apiserver } });
-  for (const id of cluster.entities(/^(scheduler|controllers)\//)) cluster.tell(id, { type: 'STOP' });
+  const cluster = new KubeCluster({
+    ready: 0,
+    cluster: { nodes: 0, etcd: { members: 1 }, apiserver },
+  });
+  for (const id of cluster.entities(/^(scheduler|controllers)\//))
+    cluster.tell(id, { type: 'STOP' });
   cluster.until(3);
   return cluster;
 }
@@ -38,7 +42,9 @@ const viewOf = (cluster: KubeCluster) => viewApiServer('', cluster.stateOf('apis
 const said = ({ body }: ApiResponse) => (body as Status).message;
 const noted = ({ events }: KubeCluster, wanted: string) =>
   events.flatMap(({ at, notes }) =>
-    notes.filter(({ reason }) => reason === wanted).map(({ data }): typeof data => ({ at, ...data })),
+    notes
+      .filter(({ reason }) => reason === wanted)
+      .map(({ data }): typeof data => ({ at, ...data })),
   );
 
 function codeFor(cluster: KubeCluster, by: object, path = '/version') {
@@ -56,29 +62,45 @@ function addresses(cluster: KubeCluster) {
 describe('a server with bad flags', () => {
   // The words of kube-apiserver 1.34.3.
   it.each<[Flags, string]>([
-    [{ 'allow-privileged': 'x' }, 'invalid argument "x" for "--allow-privileged" flag: strconv.ParseBool: parsing "x": invalid syntax'],
+    [
+      { 'allow-privileged': 'x' },
+      'invalid argument "x" for "--allow-privileged" flag: strconv.ParseBool: parsing "x": invalid syntax',
+    ],
     [{ 'request-timeout': '5' }, 'time: missing unit in duration "5"'],
     [{ 'bind-address': 'x' }, 'failed to parse IP: "x"'],
     [{ 'bind-address': '10.9.9.9' }, 'bind: cannot assign requested address'],
-    [{ 'apiserver-count': '0', 'authorization-mode': 'Foo' }, `[authorization-mode "Foo" is not a valid mode, --apiserver-count should be a positive number, but value '0' provided]`],
+    [
+      { 'apiserver-count': '0', 'authorization-mode': 'Foo' },
+      `[authorization-mode "Foo" is not a valid mode, --apiserver-count should be a positive number, but value '0' provided]`,
+    ],
     [{ 'cors-allowed-origins': 'abc' }, 'does not pin to start/end of host'],
     [{ 'cors-allowed-origins': '^(a$' }, 'error parsing regexp: missing closing ): `^(a$`'],
     [{ 'tls-private-key-file': '/y' }, 'missing filename for serving cert'],
     [{ 'tls-cert-file': '/x', 'tls-private-key-file': '/y' }, 'open /x: no such file or directory'],
-    [{ 'token-auth-file': 'bad' }, "token file 'bad' must have at least 3 columns (token, user name, user uid), found 2"],
-    [{ 'max-requests-inflight': '0', 'max-mutating-requests-inflight': '0' }, 'they must add up to something positive'],
+    [
+      { 'token-auth-file': 'bad' },
+      "token file 'bad' must have at least 3 columns (token, user name, user uid), found 2",
+    ],
+    [
+      { 'max-requests-inflight': '0', 'max-mutating-requests-inflight': '0' },
+      'they must add up to something positive',
+    ],
     [{ 'audit-policy-file': '/x' }, 'loading audit policy file: failed to read file path "/x"'],
     [{ 'endpoint-reconciler-type': 'x' }, 'Reconciler not implemented: x'],
     [{ 'service-cluster-ip-range': '10.0.0.0/30' }, 'must be at least 8 IP addresses'],
   ])('says of %j', (flags, words) => {
-    expect(optionsOf({ address: '192.168.0.11', flags, tokens: 'a,b', audit: null })).toContain(words);
+    expect(optionsOf({ address: '192.168.0.11', flags, tokens: 'a,b', audit: null })).toContain(
+      words,
+    );
   });
 
   it('ends again and again, says why, and starts when they are mended', () => {
     const cluster = started({ 'enable-admission-plugins': 'No' });
     const failure = 'enable-admission-plugins plugin "No" is unknown';
     expect(viewOf(cluster)).toMatchObject({ status: 'stopped', failure });
-    expect(cluster.events.map((one) => viewEvent(one).label)).toContain(`apiserver does not start: ${failure}`);
+    expect(cluster.events.map((one) => viewEvent(one).label)).toContain(
+      `apiserver does not start: ${failure}`,
+    );
     cluster.for(30);
     expect(noted(cluster, 'exited').map(({ at }) => at)).toEqual([4e6, 14e6, 34e6]);
     restart(cluster, { 'enable-admission-plugins': null });
@@ -86,7 +108,9 @@ describe('a server with bad flags', () => {
   });
 });
 
-const PRIVILEGED = web(0, '', { containers: [{ name: 'c', image: 'i', securityContext: { privileged: true } }] });
+const PRIVILEGED = web(0, '', {
+  containers: [{ name: 'c', image: 'i', securityContext: { privileged: true } }],
+});
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 
 describe('flags', () => {
@@ -110,16 +134,28 @@ describe('flags', () => {
   });
 
   it('admission plugins are switched on and off', () => {
-    const cluster = started({ 'enable-admission-plugins': 'AlwaysPullImages', 'disable-admission-plugins': 'ServiceAccount' });
+    const cluster = started({
+      'enable-admission-plugins': 'AlwaysPullImages',
+      'disable-admission-plugins': 'ServiceAccount',
+    });
     const pod = cluster.create(PODS, { ...web(0).spec.template, metadata: { name: 'p' } });
     expect(pod).toHaveProperty('spec.containers.0.imagePullPolicy', 'Always');
     expect(pod).not.toHaveProperty('spec.serviceAccountName');
   });
 
   it('cors-allowed-origins answers a preflight before anybody is asked who he is', () => {
-    const cluster = started({ 'cors-allowed-origins': '//a\\.example$', 'anonymous-auth': 'false' });
+    const cluster = started({
+      'cors-allowed-origins': '//a\\.example$',
+      'anonymous-auth': 'false',
+    });
     for (const origin of ['https://a.example', 'https://b.example'])
-      cluster.act({ do: 'request', method: 'OPTIONS', path: PODS, headers: { origin }, by: { anonymous: true } });
+      cluster.act({
+        do: 'request',
+        method: 'OPTIONS',
+        path: PODS,
+        headers: { origin },
+        by: { anonymous: true },
+      });
     cluster.for(0.1);
     expect(noted(cluster, 'replied').map(({ code }) => code)).toEqual([204, 401]);
   });
@@ -130,21 +166,36 @@ describe('flags', () => {
     [{ 'bind-address': '192.168.0.11', 'cert-dir': '/empty' }, 'created'],
     [NO_PAIR, 'tls: failed to verify certificate: x509: certificate signed by unknown authority'],
     [{ ...NO_PAIR, 'cert-dir': '/etc/kubernetes/pki' }, 'created'],
-    [{ 'allow-privileged': null }, 'spec.template.spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy'],
+    [
+      { 'allow-privileged': null },
+      'spec.template.spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy',
+    ],
   ])('%j: kubectl prints %s', (set, words) => {
-    expect(started(set).type({ do: 'apply', objects: [PRIVILEGED] }).output.join()).toContain(words);
+    expect(
+      started(set)
+        .type({ do: 'apply', objects: [PRIVILEGED] })
+        .output.join(),
+    ).toContain(words);
   });
 
   it('service-cluster-ip-range gives each address once, until none is left', () => {
     const cluster = started({ 'service-cluster-ip-range': '172.20.0.8/29' });
     const service = { metadata: { generateName: 's' }, spec: { ports: [{ port: 80 }] } };
     const path = '/api/v1/namespaces/default/services';
-    const given = Array.from({ length: 6 }, () => cluster.create<KubeObject & { spec: { clusterIP: string } }>(path, service).spec.clusterIP);
+    const given = Array.from(
+      { length: 6 },
+      () =>
+        cluster.create<KubeObject & { spec: { clusterIP: string } }>(path, service).spec.clusterIP,
+    );
     expect(new Set(given)).toEqual(new Set([9, 10, 11, 12, 13, 14].map((n) => `172.20.0.${n}`)));
     expect(said(cluster.ask('POST', path, service))).toContain('range is full');
   });
 
-  it.each([['', 3], ['?timeout=1s', 1], ['?timeout=1m30s', 3]])('request-timeout=3s ends "%s" after %i s', (query, seconds) => {
+  it.each([
+    ['', 3],
+    ['?timeout=1s', 1],
+    ['?timeout=1m30s', 3],
+  ])('request-timeout=3s ends "%s" after %i s', (query, seconds) => {
     const cluster = started({ 'request-timeout': '3s' });
     cluster.tell('etcd/e1', { type: 'PAUSE' });
     const { now } = cluster;
@@ -156,9 +207,14 @@ describe('flags', () => {
 it('is neither ready nor alive without etcd, unless that check is excluded', () => {
   const cluster = started();
   expect(cluster.ask('GET', '/readyz').body).toBe('ok');
-  expect(cluster.ask('GET', '/livez?verbose').body).toMatch(/\[\+\]etcd ok\n.*livez check passed\n$/s);
+  expect(cluster.ask('GET', '/livez?verbose').body).toMatch(
+    /\[\+\]etcd ok\n.*livez check passed\n$/s,
+  );
   cluster.tell('etcd/e1', { type: 'PAUSE' });
-  expect(cluster.ask('GET', '/readyz')).toMatchObject({ code: 500, body: expect.stringContaining('[-]etcd failed: reason withheld') });
+  expect(cluster.ask('GET', '/readyz')).toMatchObject({
+    code: 500,
+    body: expect.stringContaining('[-]etcd failed: reason withheld'),
+  });
   expect(cluster.ask('GET', '/livez/etcd').code).toBe(500);
   expect(cluster.ask('GET', '/livez?exclude=etcd').body).toBe('ok');
 });
@@ -167,7 +223,10 @@ describe('several servers over one etcd', () => {
   let booted: KubeCluster | undefined;
   const three = () => {
     if (booted === undefined) {
-      const flagsOf = { 'apiserver-1': { 'allow-privileged': false }, 'apiserver-3': { 'advertise-address': '203.0.113.9' } };
+      const flagsOf = {
+        'apiserver-1': { 'allow-privileged': false },
+        'apiserver-3': { 'advertise-address': '203.0.113.9' },
+      };
       booted = boot({ replicas: 3, flagsOf });
       booted.for(20);
     }
@@ -184,7 +243,11 @@ describe('several servers over one etcd', () => {
     expect(cluster.ask('POST', DEPLOYMENTS, PRIVILEGED).code).toBe(201);
   });
 
-  it.each([['lease', ['.11', '203.0.113.9']], ['master-count', ALL], ['none', ALL]])('%s: of a dead one, leave %j', (type, left) => {
+  it.each([
+    ['lease', ['.11', '203.0.113.9']],
+    ['master-count', ALL],
+    ['none', ALL],
+  ])('%s: of a dead one, leave %j', (type, left) => {
     const cluster = three();
     // Whatever --apiserver-count says.
     expect(addresses(cluster)).toEqual(ALL);
@@ -211,14 +274,26 @@ describe('the audit log', () => {
   const audited = (rules: object[], path: string | null = '-') =>
     started({ 'audit-policy-file': 'p', 'audit-log-path': path }, { audit: { rules } });
 
-  it.each([['Metadata', false, false], ['Request', true, false], ['RequestResponse', true, true]])('at the level %s', (level, asked, answered) => {
-    const cluster = audited([{ level: 'None', verbs: ['list'] }, { level, resources: [{ resources: ['configmaps'] }] }]);
+  it.each([
+    ['Metadata', false, false],
+    ['Request', true, false],
+    ['RequestResponse', true, true],
+  ])('at the level %s', (level, asked, answered) => {
+    const cluster = audited([
+      { level: 'None', verbs: ['list'] },
+      { level, resources: [{ resources: ['configmaps'] }] },
+    ]);
     cluster.ask('GET', MAPS);
     cluster.ask('GET', `${PODS}/p`);
     const auditID = cluster.ask('POST', MAPS, { metadata: { name: 'm' } }).headers?.['audit-id'];
     expect(logOf(cluster)).toMatchObject([
       { auditID, stage: 'RequestReceived', verb: 'create', user: { username: 'kubernetes-admin' } },
-      { auditID, stage: 'ResponseComplete', objectRef: { name: 'm' }, responseStatus: { code: 201 } },
+      {
+        auditID,
+        stage: 'ResponseComplete',
+        objectRef: { name: 'm' },
+        responseStatus: { code: 201 },
+      },
     ]);
     const [, last = {}] = logOf(cluster);
     expect(['requestObject' in last, 'responseObject' in last]).toEqual([asked, answered]);
@@ -232,7 +307,11 @@ describe('the audit log', () => {
     cluster.for(2);
     expect(logOf(cluster)).toMatchObject([
       { stage: 'ResponseStarted', responseStatus: { code: 401 } },
-      { user: { username: 'kubernetes-admin' }, impersonatedUser: { username: 'bob' }, annotations: { 'authorization.k8s.io/decision': 'forbid' } },
+      {
+        user: { username: 'kubernetes-admin' },
+        impersonatedUser: { username: 'bob' },
+        annotations: { 'authorization.k8s.io/decision': 'forbid' },
+      },
       { verb: 'watch', stage: 'ResponseStarted' },
       { verb: 'watch', stage: 'ResponseComplete' },
     ]);
@@ -246,28 +325,52 @@ describe('the audit log', () => {
 });
 
 describe('priority and fairness', () => {
-  const TIGHT = { 'authorization-mode': null, 'max-requests-inflight': '2', 'max-mutating-requests-inflight': '1' };
+  const TIGHT = {
+    'authorization-mode': null,
+    'max-requests-inflight': '2',
+    'max-mutating-requests-inflight': '1',
+  };
   const flood = (cluster: KubeCluster, user: string, callers: number) =>
     cluster.act({ do: 'flood', callers, rounds: 1, path: `${PODS}?${user}`, by: { user } });
   const served = (cluster: KubeCluster) =>
-    noted(cluster, 'replied').flatMap(({ code, path }) => (code === 200 ? (String(path).split('?')[1] ?? []) : []));
-  const levelOf = (cluster: KubeCluster, name: string) => viewOf(cluster).levels.find((one) => one.name === name);
+    noted(cluster, 'replied').flatMap(({ code, path }) =>
+      code === 200 ? (String(path).split('?')[1] ?? []) : [],
+    );
+  const levelOf = (cluster: KubeCluster, name: string) =>
+    viewOf(cluster).levels.find((one) => one.name === name);
 
   /** One seat, and 2 × 3 places for each user. */
   function narrow(): KubeCluster {
     const cluster = started(TIGHT);
     const limited = { limitResponse: { queuing: { handSize: 2, queueLengthLimit: 3 } } };
-    cluster.ask('PATCH', `${FLOW}/prioritylevelconfigurations/global-default`, { spec: { limited } }, { 'content-type': 'application/merge-patch+json' });
+    cluster.ask(
+      'PATCH',
+      `${FLOW}/prioritylevelconfigurations/global-default`,
+      { spec: { limited } },
+      { 'content-type': 'application/merge-patch+json' },
+    );
     cluster.for(0.1);
     return cluster;
   }
 
   it('shares 600 seats as apiserver_flowcontrol_nominal_limit_seats of a real server', () => {
-    expect(viewOf(started()).levels.map(({ seats }) => seats)).toEqual([13, null, 49, 25, 98, 74, 98, 245]);
+    expect(viewOf(started()).levels.map(({ seats }) => seats)).toEqual([
+      13,
+      null,
+      49,
+      25,
+      98,
+      74,
+      98,
+      245,
+    ]);
   });
 
   it('deals no queue twice', () => {
-    const hand = handOf({ schema: 's', distinguisher: 'd' }, { queues: 8, handSize: 8, queueLengthLimit: 1 });
+    const hand = handOf(
+      { schema: 's', distinguisher: 'd' },
+      { queues: 8, handSize: 8, queueLengthLimit: 1 },
+    );
     expect(hand.sort()).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
 
@@ -278,7 +381,11 @@ describe('priority and fairness', () => {
     flood(cluster, 'mouse', 1);
     flood(cluster, 'system:kube-scheduler', 1);
     cluster.for(0.1);
-    expect(levelOf(cluster, 'global-default')).toMatchObject({ seated: 1, waiting: 7, rejected: 3 });
+    expect(levelOf(cluster, 'global-default')).toMatchObject({
+      seated: 1,
+      waiting: 7,
+      rejected: 3,
+    });
     expect(levelOf(cluster, 'workload-high')).toMatchObject({ seated: 1, waiting: 0 });
     cluster.tell('etcd/e1', { type: 'RESUME' });
     cluster.for(0.8);
@@ -304,13 +411,18 @@ describe('priority and fairness', () => {
     const cluster = narrow();
     cluster.for(60);
     const [level] = cluster.stored('/registry/prioritylevelconfigurations/global-default');
-    expect(level).toMatchObject({ metadata: { generation: 3 }, spec: { limited: { limitResponse: { queuing: { handSize: 6 } } } } });
+    expect(level).toMatchObject({
+      metadata: { generation: 3 },
+      spec: { limited: { limitResponse: { queuing: { handSize: 6 } } } },
+    });
   });
 
   it('follows a new FlowSchema as soon as its level exists', () => {
     const cluster = started({ 'authorization-mode': null });
     const metadata = { name: 'jail' };
-    const resourceRules = [{ verbs: ['list'], apiGroups: [''], resources: ['pods'], namespaces: ['default'] }];
+    const resourceRules = [
+      { verbs: ['list'], apiGroups: [''], resources: ['pods'], namespaces: ['default'] },
+    ];
     const rules = [{ subjects: [{ kind: 'User', user: { name: 'eve' } }], resourceRules }];
     const outcome = () => {
       cluster.tell('etcd/e1', { type: 'PAUSE' });
@@ -318,20 +430,40 @@ describe('priority and fairness', () => {
       cluster.for(0.1);
       cluster.tell('etcd/e1', { type: 'RESUME' });
       cluster.for(0.1);
-      return { ...cluster.stored('/registry/flowschemas/jail')[0], away: noted(cluster, 'turnedAway') };
+      return {
+        ...cluster.stored('/registry/flowschemas/jail')[0],
+        away: noted(cluster, 'turnedAway'),
+      };
     };
-    cluster.create(`${FLOW}/flowschemas`, { metadata, spec: { priorityLevelConfiguration: metadata, rules } });
+    cluster.create(`${FLOW}/flowschemas`, {
+      metadata,
+      spec: { priorityLevelConfiguration: metadata, rules },
+    });
     expect(outcome()).toMatchObject({ status: { conditions: [{ reason: 'NotFound' }] }, away: [] });
     const limited = { nominalConcurrencyShares: 0, limitResponse: { type: 'Reject' } };
-    cluster.create(`${FLOW}/prioritylevelconfigurations`, { metadata, spec: { type: 'Limited', limited } });
-    expect(outcome()).toMatchObject({ status: { conditions: [{ reason: 'Found' }] }, away: [{ why: 'concurrency-limit' }] });
+    cluster.create(`${FLOW}/prioritylevelconfigurations`, {
+      metadata,
+      spec: { type: 'Limited', limited },
+    });
+    expect(outcome()).toMatchObject({
+      status: { conditions: [{ reason: 'Found' }] },
+      away: [{ why: 'concurrency-limit' }],
+    });
   });
 
   it('refuses a hand that is larger than the deck', () => {
-    const spec = { type: 'Limited', limited: { limitResponse: { type: 'Queue', queuing: { queues: 2 } } } };
-    expect(said(started().ask('POST', `${FLOW}/prioritylevelconfigurations`, { metadata: { name: 'x' }, spec }))).toContain(
-      'handSize: Invalid value: 8: should not be greater than queues (2)',
-    );
+    const spec = {
+      type: 'Limited',
+      limited: { limitResponse: { type: 'Queue', queuing: { queues: 2 } } },
+    };
+    expect(
+      said(
+        started().ask('POST', `${FLOW}/prioritylevelconfigurations`, {
+          metadata: { name: 'x' },
+          spec,
+        }),
+      ),
+    ).toContain('handSize: Invalid value: 8: should not be greater than queues (2)');
   });
 
   it('switched off, one user takes the seats of all but the administrator', () => {
@@ -339,10 +471,16 @@ describe('priority and fairness', () => {
     cluster.tell('etcd/e1', { type: 'PAUSE' });
     flood(cluster, 'elephant', 2);
     const by = { user: 'mouse' };
-    for (const name of ['a', 'b']) cluster.act({ do: 'request', method: 'POST', path: MAPS, body: { metadata: { name } }, by });
+    for (const name of ['a', 'b'])
+      cluster.act({ do: 'request', method: 'POST', path: MAPS, body: { metadata: { name } }, by });
     expect(codeFor(cluster, {})).toBe(200);
-    expect(cluster.type({ do: 'cordon', node: 'n', by }).output.join()).toContain('Error from server (TooManyRequests)');
+    expect(cluster.type({ do: 'cordon', node: 'n', by }).output.join()).toContain(
+      'Error from server (TooManyRequests)',
+    );
     // Once, and ten times more.
-    expect(viewOf(cluster).levels).toMatchObject([{ seated: 2, rejected: 11 }, { seated: 1, rejected: 1 }]);
+    expect(viewOf(cluster).levels).toMatchObject([
+      { seated: 2, rejected: 11 },
+      { seated: 1, rejected: 1 },
+    ]);
   });
 });

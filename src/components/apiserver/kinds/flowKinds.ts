@@ -2,7 +2,14 @@ import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, StatusCause } from '../../../kube/types';
 import { type Causes, forbiddenField, invalidValue, required, unsupported } from './causes';
 import { AGE, column, NAME, NONE } from './columns';
-import { type FlowRule, type FlowSchema, type FlowSubject, MANDATORY, type PriorityLevel, type Queuing } from './flowObjects';
+import {
+  type FlowRule,
+  type FlowSchema,
+  type FlowSubject,
+  MANDATORY,
+  type PriorityLevel,
+  type Queuing,
+} from './flowObjects';
 import { fieldOf, hasOtherSpec, kind, withEmptyStatus, withField } from './kind';
 
 /** Defaults and refusals as 1.34.3 has answered them (pkg/apis/flowcontrol). */
@@ -49,26 +56,42 @@ export const flowSchemaKind = kind({
     column<FlowSchema>('MatchingPrecedence', ({ spec }) => spec.matchingPrecedence),
     column<FlowSchema>('DistinguisherMethod', ({ spec }) => spec.distinguisherMethod?.type ?? NONE),
     AGE,
-    column<FlowSchema>('MissingPL', ({ status }) => status?.conditions?.find(({ type }) => type === 'Dangling')?.status ?? '?'),
+    column<FlowSchema>(
+      'MissingPL',
+      ({ status }) => status?.conditions?.find(({ type }) => type === 'Dangling')?.status ?? '?',
+    ),
   ],
 });
 
 function schemaCauses(schema: FlowSchema): Causes {
-  const { matchingPrecedence: rank, distinguisherMethod: by, priorityLevelConfiguration, rules = [] } = schema.spec;
+  const {
+    matchingPrecedence: rank,
+    distinguisherMethod: by,
+    priorityLevelConfiguration,
+    rules = [],
+  } = schema.spec;
   const wrongRank = (why: string) => invalidValue('spec.matchingPrecedence', rank, why);
   const methods = ['ByNamespace', 'ByUser'];
   return broken(
     rank < 0 && wrongRank('must be a positive value'),
     rank > 10_000 && wrongRank('must not be greater than 10000'),
-    rank === 1 && schema.metadata.name !== 'exempt' && wrongRank("only the schema named 'exempt' may have matchingPrecedence 1"),
-    by && !methods.includes(by.type) && unsupported('spec.distinguisherMethod.type', { Type: by.type }, methods),
-    priorityLevelConfiguration.name === '' && required('spec.priorityLevelConfiguration.name', 'must reference a priority level'),
+    rank === 1 &&
+      schema.metadata.name !== 'exempt' &&
+      wrongRank("only the schema named 'exempt' may have matchingPrecedence 1"),
+    by &&
+      !methods.includes(by.type) &&
+      unsupported('spec.distinguisherMethod.type', { Type: by.type }, methods),
+    priorityLevelConfiguration.name === '' &&
+      required('spec.priorityLevelConfiguration.name', 'must reference a priority level'),
     ...rules.flatMap((rule, i) => ruleCauses(rule, `spec.rules[${i}]`)),
     fixed(schema),
   );
 }
 
-function ruleCauses({ subjects = [], resourceRules = [], nonResourceRules = [] }: FlowRule, at: string): Causes {
+function ruleCauses(
+  { subjects = [], resourceRules = [], nonResourceRules = [] }: FlowRule,
+  at: string,
+): Causes {
   return broken(
     subjects.length === 0 && required(`${at}.subjects`, 'subjects must contain at least one value'),
     ...subjects.flatMap((one, i) => subjectCauses(one, `${at}.subjects[${i}]`)),
@@ -77,18 +100,33 @@ function ruleCauses({ subjects = [], resourceRules = [], nonResourceRules = [] }
     ...resourceRules.flatMap((one, i) => {
       const field = `${at}.resourceRules[${i}]`;
       const supply = 'must supply at least one';
-      const scoped = one.clusterScope ? '' : `resource rules that are not cluster scoped ${supply} namespace`;
+      const scoped = one.clusterScope
+        ? ''
+        : `resource rules that are not cluster scoped ${supply} namespace`;
       return [
         verbsCause(field, one.verbs),
-        listCause(`${field}.apiGroups`, 'api groups', `resource rules ${supply} api group`, one.apiGroups),
-        listCause(`${field}.resources`, 'resources', `resource rules ${supply} resource`, one.resources),
+        listCause(
+          `${field}.apiGroups`,
+          'api groups',
+          `resource rules ${supply} api group`,
+          one.apiGroups,
+        ),
+        listCause(
+          `${field}.resources`,
+          'resources',
+          `resource rules ${supply} resource`,
+          one.resources,
+        ),
         listCause(`${field}.namespaces`, 'namespaces', scoped, one.namespaces),
       ];
     }),
     ...nonResourceRules.flatMap(({ verbs, nonResourceURLs }, i) => {
       const field = `${at}.nonResourceRules[${i}]`;
       const empty = 'nonResourceURLs must contain at least one value';
-      return [verbsCause(field, verbs), listCause(`${field}.nonResourceURLs`, 'non-resource URLs', empty, nonResourceURLs)];
+      return [
+        verbsCause(field, verbs),
+        listCause(`${field}.nonResourceURLs`, 'non-resource URLs', empty, nonResourceURLs),
+      ];
     }),
   );
 }
@@ -105,20 +143,28 @@ const VERBS = 'create delete deletecollection get list patch proxy update watch'
 function verbsCause(at: string, verbs: readonly string[] = []) {
   return (
     listCause(`${at}.verbs`, 'verbs', 'verbs must contain at least one value', verbs) ||
-    (verbs.some((one) => one !== '*' && !VERBS.includes(one)) && unsupported(`${at}.verbs`, verbs, VERBS))
+    (verbs.some((one) => one !== '*' && !VERBS.includes(one)) &&
+      unsupported(`${at}.verbs`, verbs, VERBS))
   );
 }
 
-const SUBJECTS = [['ServiceAccount', 'serviceAccount'], ['User', 'user'], ['Group', 'group']] as const;
+const SUBJECTS = [
+  ['ServiceAccount', 'serviceAccount'],
+  ['User', 'user'],
+  ['Group', 'group'],
+] as const;
 
 function subjectCauses(subject: FlowSubject, at: string): Causes {
   const [, own] = SUBJECTS.find(([kind]) => kind === subject.kind) ?? [];
-  if (own === undefined) return [unsupported(`${at}.kind`, subject.kind ?? '', ['Group', 'ServiceAccount', 'User'])];
+  if (own === undefined)
+    return [unsupported(`${at}.kind`, subject.kind ?? '', ['Group', 'ServiceAccount', 'User'])];
   const named = subject[own];
   return broken(
     !named && required(`${at}.${own}`, `${own} is required when subject kind is '${subject.kind}'`),
     named && !named.name && required(`${at}.${own}.name`),
-    named && own === 'serviceAccount' && !subject[own]?.namespace &&
+    named &&
+      own === 'serviceAccount' &&
+      !subject[own]?.namespace &&
       required(`${at}.${own}.namespace`, 'must specify namespace for service account'),
     ...SUBJECTS.filter(([, field]) => field !== own && subject[field]).map(([kind, field]) =>
       forbiddenField(`${at}.${field}`, `${field} is forbidden when subject kind is not '${kind}'`),
@@ -138,7 +184,10 @@ export const priorityLevelKind = kind({
   columns: [
     NAME,
     column<PriorityLevel>('Type', ({ spec }) => spec.type),
-    column<PriorityLevel>('NominalConcurrencyShares', ({ spec }) => spec.limited?.nominalConcurrencyShares ?? NONE),
+    column<PriorityLevel>(
+      'NominalConcurrencyShares',
+      ({ spec }) => spec.limited?.nominalConcurrencyShares ?? NONE,
+    ),
     ofQueues('Queues', 'queues'),
     ofQueues('HandSize', 'handSize'),
     ofQueues('QueueLengthLimit', 'queueLengthLimit'),
@@ -157,7 +206,9 @@ function levelDefaults(object: KubeObject): KubeObject {
   const limitResponse = { type: limited?.limitResponse?.type ?? '', ...(queuing && { queuing }) };
   return withField(object, 'spec', {
     type,
-    ...(limited && { limited: { nominalConcurrencyShares: 30, lendablePercent: 0, ...limited, limitResponse } }),
+    ...(limited && {
+      limited: { nominalConcurrencyShares: 30, lendablePercent: 0, ...limited, limitResponse },
+    }),
     ...(exempt && { exempt: { nominalConcurrencyShares: 0, lendablePercent: 0, ...exempt } }),
   });
 }
@@ -165,19 +216,33 @@ function levelDefaults(object: KubeObject): KubeObject {
 function levelCauses(level: PriorityLevel): Causes {
   const { type, limited, exempt } = level.spec;
   const at = limited ? 'spec.limited' : 'spec.exempt';
-  const { nominalConcurrencyShares: shares = 0, lendablePercent: lent = 0 } = limited ?? exempt ?? {};
+  const { nominalConcurrencyShares: shares = 0, lendablePercent: lent = 0 } =
+    limited ?? exempt ?? {};
   const { borrowingLimitPercent: borrowed = 0, limitResponse } = limited ?? {};
   return broken(
     (type === 'Exempt') !== (level.metadata.name === 'exempt') &&
       invalidValue('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"),
     among('spec.type', type, ['Exempt', 'Limited']),
     type === 'Exempt' && limited && forbiddenField(at, 'must be nil if the type is not Limited'),
-    type === 'Limited' && exempt && forbiddenField('spec.exempt', 'must be nil if the type is Limited'),
-    type === 'Limited' && !limited && required('spec.limited', 'must not be empty when type is Limited'),
-    shares < 0 && invalidValue(`${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer'),
-    ...(type === 'Limited' && limitResponse ? responseCauses(limitResponse.type, limitResponse.queuing) : []),
-    (lent < 0 || lent > 100) && invalidValue(`${at}.lendablePercent`, lent, 'must be between 0 and 100, inclusive'),
-    borrowed < 0 && invalidValue(`${at}.borrowingLimitPercent`, borrowed, 'if specified, must be a non-negative integer'),
+    type === 'Limited' &&
+      exempt &&
+      forbiddenField('spec.exempt', 'must be nil if the type is Limited'),
+    type === 'Limited' &&
+      !limited &&
+      required('spec.limited', 'must not be empty when type is Limited'),
+    shares < 0 &&
+      invalidValue(`${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer'),
+    ...(type === 'Limited' && limitResponse
+      ? responseCauses(limitResponse.type, limitResponse.queuing)
+      : []),
+    (lent < 0 || lent > 100) &&
+      invalidValue(`${at}.lendablePercent`, lent, 'must be between 0 and 100, inclusive'),
+    borrowed < 0 &&
+      invalidValue(
+        `${at}.borrowingLimitPercent`,
+        borrowed,
+        'if specified, must be a non-negative integer',
+      ),
     fixed(level),
   );
 }
@@ -186,11 +251,17 @@ function responseCauses(type: string, queuing: Queuing | undefined): Causes {
   const at = 'spec.limited.limitResponse';
   // Both say "Limited" where they mean "Queue".
   if (type === 'Reject' && queuing)
-    return [forbiddenField(`${at}.queuing`, 'must be nil if limited.limitResponse.type is not Limited')];
+    return [
+      forbiddenField(`${at}.queuing`, 'must be nil if limited.limitResponse.type is not Limited'),
+    ];
   if (type !== 'Queue') return broken(among(`${at}.type`, type, ['Queue', 'Reject']));
-  if (!queuing) return [required(`${at}.queuing`, 'must not be empty if limited.limitResponse.type is Limited')];
+  if (!queuing)
+    return [
+      required(`${at}.queuing`, 'must not be empty if limited.limitResponse.type is Limited'),
+    ];
   const { queues, handSize, queueLengthLimit } = queuing;
-  const wrong = (field: keyof Queuing, why: string) => invalidValue(`${at}.queuing.${field}`, queuing[field], why);
+  const wrong = (field: keyof Queuing, why: string) =>
+    invalidValue(`${at}.queuing.${field}`, queuing[field], why);
   return broken(
     queueLengthLimit < 0 && wrong('queueLengthLimit', 'must be positive'),
     queues < 0 && wrong('queues', 'must be positive'),
@@ -198,6 +269,9 @@ function responseCauses(type: string, queuing: Queuing | undefined): Causes {
     (handSize < 0 && wrong('handSize', 'must be positive')) ||
       (handSize > queues && wrong('handSize', `should not be greater than queues (${queues})`)) ||
       ((handSize > 60 || BigInt(queues) ** BigInt(handSize) > 1n << 60n) &&
-        wrong('handSize', `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than 60`)),
+        wrong(
+          'handSize',
+          `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than 60`,
+        )),
   );
 }

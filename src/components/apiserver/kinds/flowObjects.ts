@@ -171,4 +171,6 @@ export const FLOW_OBJECTS = [
 ];
 
 /** Nobody can change these, or be without them. */
-export const MANDATORY = FLOW_OBJECTS.filter(({ metadata }) => ['exempt', 'catch-all'].includes(metadata.name));
+export const MANDATORY = FLOW_OBJECTS.filter(({ metadata }) =>
+  ['exempt', 'catch-all'].includes(metadata.name),
+);

@@ -240,7 +240,9 @@ function containerCauses(
     ]),
     ...oneOf(`${field}.imagePullPolicy`, imagePullPolicy, ['Always', 'IfNotPresent', 'Never']),
     ...resourceCauses(resources, `${field}.resources`),
-    ...(isPrivileged(container) ? [forbiddenField(`${field}.securityContext.privileged`, BY_POLICY)] : FINE),
+    ...(isPrivileged(container)
+      ? [forbiddenField(`${field}.securityContext.privileged`, BY_POLICY)]
+      : FINE),
   ];
 }
 
@@ -248,7 +250,10 @@ function containerCauses(
 export const BY_POLICY = 'disallowed by cluster policy';
 
 function isPrivileged(container: object): boolean {
-  return (container as { securityContext?: { privileged?: boolean } }).securityContext?.privileged === true;
+  return (
+    (container as { securityContext?: { privileged?: boolean } }).securityContext?.privileged ===
+    true
+  );
 }
 
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];

@@ -1,4 +1,3 @@
-import type { AddressRange } from './kind';
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, Service } from '../../../kube/types';
 import {
@@ -11,6 +10,7 @@ import {
   required,
 } from './causes';
 import { AGE, column, labelsText, NAME, NONE, wide } from './columns';
+import type { AddressRange } from './kind';
 import { kind, withField } from './kind';
 import { judged, labelCauses, serviceName, subdomain } from './metadataRules';
 import { filled, mapped, replaced } from './podDefaults';
@@ -214,7 +214,9 @@ function allocated(
   const address = addressFor(spec, new Set(rest.map(({ clusterIP }) => clusterIP)), draw, range);
   if (address === '') return 'failed to allocate a serviceIP: range is full';
   // It keeps what it has, though the server may have another range by now.
-  const isKept = others.some((one) => one.metadata.uid === object.metadata.uid && specOf(one).clusterIP === address);
+  const isKept = others.some(
+    (one) => one.metadata.uid === object.metadata.uid && specOf(one).clusterIP === address,
+  );
   if (address === null || !(isKept || isWithin(range, address))) {
     const why = `failed to allocate IP ${spec.clusterIP}: ${address === null ? 'provided IP is already allocated' : 'the provided network does not match the current range'}`;
     return [invalidValue('spec.clusterIPs', [spec.clusterIP], why)];

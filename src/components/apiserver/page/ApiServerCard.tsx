@@ -1,4 +1,3 @@
-import { AuditLog, Options, Seats, TokenFile } from './ServerSettings';
 import { select } from '../../../store/store';
 import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
 import { EntityLink, Fields, ProcessCard } from '../../../ui/card';
@@ -6,6 +5,7 @@ import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { short } from '../../explanation';
 import type { ApiServerView } from '../types';
+import { AuditLog, Options, Seats, TokenFile } from './ServerSettings';
 
 /** A flood brings hundreds. */
 const LISTED = 8;
@@ -45,19 +45,23 @@ export default function ApiServerCard({ id }: { id: string }) {
             <section>
               <h3>{words.requests}</h3>
               <ul className="times">
-                {server.requests.slice(0, LISTED).map(({ id: request, since, label, from, stage }) => (
-                  <li key={request}>
-                    <time>{printTime(since)}</time>
-                    <span className="mono">
-                      {label}
-                      <span className="answer">
-                        <EntityLink id={from}>{short(from)}</EntityLink>, {stage}
+                {server.requests
+                  .slice(0, LISTED)
+                  .map(({ id: request, since, label, from, stage }) => (
+                    <li key={request}>
+                      <time>{printTime(since)}</time>
+                      <span className="mono">
+                        {label}
+                        <span className="answer">
+                          <EntityLink id={from}>{short(from)}</EntityLink>, {stage}
+                        </span>
                       </span>
-                    </span>
-                  </li>
-                ))}
+                    </li>
+                  ))}
               </ul>
-              {server.requests.length > LISTED && <p>{words.more(server.requests.length - LISTED)}</p>}
+              {server.requests.length > LISTED && (
+                <p>{words.more(server.requests.length - LISTED)}</p>
+              )}
             </section>
           )}
           <Answers id={id} />

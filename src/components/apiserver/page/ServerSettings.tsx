@@ -7,7 +7,14 @@ import { TableHead } from '../../../ui/TableHead';
 import type { Action } from '../../list';
 import { flagOf } from '../flags';
 import type { ApiServerView } from '../types';
-import { AUDIT_LEVELS, changed, FLAG_NAMES, type FlagChanges, READ_POLICY, READ_TOKENS } from '../verbs';
+import {
+  AUDIT_LEVELS,
+  changed,
+  FLAG_NAMES,
+  type FlagChanges,
+  READ_POLICY,
+  READ_TOKENS,
+} from '../verbs';
 import './serverSettings.css';
 
 /** What one can set on an API server's card. Each part is folded away, and costs nothing until it is opened. */
@@ -20,12 +27,22 @@ function useWords() {
   return settingsTexts[useOrreryState(({ view }) => view.lang)];
 }
 
-function Fold({ name, children }: { name: 'options' | 'tokens' | 'seats' | 'audit'; children: ReactNode }) {
+function Fold({
+  name,
+  children,
+}: {
+  name: 'options' | 'tokens' | 'seats' | 'audit';
+  children: ReactNode;
+}) {
   const words = useWords();
   const [isOpen, setOpen] = useState(false);
   const isOver = useOrreryState(obstacleToActing) !== 'none';
   return (
-    <details className="raw" data-fold={name} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details
+      className="raw"
+      data-fold={name}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary>{words[name]}</summary>
       {isOpen && children}
       {isOpen && isOver && <p>{words.over}</p>}
@@ -34,7 +51,12 @@ function Fold({ name, children }: { name: 'options' | 'tokens' | 'seats' | 'audi
 }
 
 /** `action` null = there is nothing to do yet. */
-function Deed(props: { action: Action | null; label: string; onDone?: () => void; children?: ReactNode }) {
+function Deed(props: {
+  action: Action | null;
+  label: string;
+  onDone?: () => void;
+  children?: ReactNode;
+}) {
   const { action, label, onDone, children } = props;
   const { session } = useOrrery();
   const obstacle = useOrreryState(obstacleToActing);
@@ -65,7 +87,11 @@ export function Options({ server: { name: target, machine } }: Props) {
   const set = Object.fromEntries(edited.map((name) => [name, draft[name] ?? null]));
   return (
     <Fold name="options">
-      <Deed action={edited.length === 0 ? null : { do: 'flags', target, set }} label={words.restartWith} onDone={() => setTyped({})}>
+      <Deed
+        action={edited.length === 0 ? null : { do: 'flags', target, set }}
+        label={words.restartWith}
+        onDone={() => setTyped({})}
+      >
         <p>{words.empty}</p>
         {FLAG_NAMES.map((name) => {
           const { usual, does, ignored } = flagOf(name);
@@ -101,7 +127,11 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
   const set = machine.flags['token-auth-file'] ? {} : READ_TOKENS;
   return (
     <Fold name="tokens">
-      <Deed action={file === null ? null : { do: 'tokens', target, file }} label={words.save} onDone={() => setFile(null)}>
+      <Deed
+        action={file === null ? null : { do: 'tokens', target, file }}
+        label={words.save}
+        onDone={() => setFile(null)}
+      >
         <textarea
           className="mono"
           aria-label={words.tokens}
@@ -114,7 +144,10 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
           onChange={(event) => setFile(event.target.value)}
         />
       </Deed>
-      <Deed action={machine.tokens === null ? null : { do: 'flags', target, set }} label={words.reread}>
+      <Deed
+        action={machine.tokens === null ? null : { do: 'flags', target, set }}
+        label={words.reread}
+      >
         {status !== 'stopped' && <p>{words.knows(tokenUsers.join(', '))}</p>}
       </Deed>
     </Fold>
@@ -151,7 +184,10 @@ export function Seats({ server: { levels } }: Props) {
 export function AuditLog({ server: { id, name: target, machine } }: Props) {
   const words = useWords();
   const [level, setLevel] = useState<(typeof AUDIT_LEVELS)[number]>('Metadata');
-  const rules = [{ level: 'None', resources: [{ group: 'coordination.k8s.io' }] }, { level }] as const;
+  const rules = [
+    { level: 'None', resources: [{ group: 'coordination.k8s.io' }] },
+    { level },
+  ] as const;
   const audit = { omitStages: ['RequestReceived'], rules } as const;
   return (
     <Fold name="audit">
@@ -175,11 +211,21 @@ function AuditLines({ id }: { id: string }) {
   const words = useWords();
   const [word, setWord] = useState('');
   const isStill = useIsStill();
-  const lines = useAnswer('auditLog', isStill ? { id, word } : null, `${useMoment()} ${id} ${word}`);
+  const lines = useAnswer(
+    'auditLog',
+    isStill ? { id, word } : null,
+    `${useMoment()} ${id} ${word}`,
+  );
   if (!isStill) return <p>{words.pause}</p>;
   return (
     <>
-      <input type="search" aria-label={words.find} placeholder={words.find} value={word} onChange={(event) => setWord(event.target.value)} />
+      <input
+        type="search"
+        aria-label={words.find}
+        placeholder={words.find}
+        value={word}
+        onChange={(event) => setWord(event.target.value)}
+      />
       {lines?.length === 0 && <p>{words.noLines}</p>}
       {lines?.map(({ at, line }) => (
         <details key={line.auditID + line.stage} className="audit-line mono" lang="en">

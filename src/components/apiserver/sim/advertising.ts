@@ -42,7 +42,12 @@ export function advertised(turn: ServerTurn, { response }: ResponseBody): ApiReq
   const ip = turn.state.options['advertise-address'];
   if (response?.op === 'leaseGrant') {
     turn.state = { ...turn.state, masterLease: response.id };
-    const value = { apiVersion: 'v1', kind: 'Endpoints', metadata: { name: ip }, subsets: [{ addresses: [{ ip }] }] };
+    const value = {
+      apiVersion: 'v1',
+      kind: 'Endpoints',
+      metadata: { name: ip },
+      subsets: [{ addresses: [{ ip }] }],
+    };
     // No client ever reads it, so it needs no more of an object than this.
     const { success } = writing(MASTER_LEASES + ip, value as unknown as Endpoints, 0, response.id);
     askEtcd(turn, { op: 'txn', compare: [], success, failure: [] }, 'masterLease');
@@ -76,15 +81,29 @@ function publish(turn: ServerTurn, addresses: readonly string[]): ApiRequest[] {
   const subsets = [{ addresses: addresses.map((ip) => ({ ip })), ports }];
   const endpoints = addresses.map((ip) => ({ addresses: [ip], conditions: { ready: true } }));
   return [
-    ...ensure(turn, endpointsKind, { 'endpointslice.kubernetes.io/skip-mirror': 'true' }, { subsets }),
-    ...ensure(turn, endpointSliceKind, { 'kubernetes.io/service-name': 'kubernetes' }, { addressType: 'IPv4', endpoints, ports }),
+    ...ensure(
+      turn,
+      endpointsKind,
+      { 'endpointslice.kubernetes.io/skip-mirror': 'true' },
+      { subsets },
+    ),
+    ...ensure(
+      turn,
+      endpointSliceKind,
+      { 'kubernetes.io/service-name': 'kubernetes' },
+      { addressType: 'IPv4', endpoints, ports },
+    ),
   ];
 }
 
 /** After a conflict with another server, the next round tries again. */
 function ensure(turn: ServerTurn, kind: Kind, labels: object, fields: object): ApiRequest[] {
   const found = storedOf(turn, kind);
-  if (found && Object.entries(fields).every(([name, value]) => isSameJson(fieldOf(found, name), value))) return [];
+  if (
+    found &&
+    Object.entries(fields).every(([name, value]) => isSameJson(fieldOf(found, name), value))
+  )
+    return [];
   const name = 'kubernetes';
   return [
     ownRequest(turn, `${turn.self}#${kind.resource}@${turn.now}`, {

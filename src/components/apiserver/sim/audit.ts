@@ -22,11 +22,17 @@ export function audit(turn: ServerTurn, from: InFlight): Verdict {
 /** Whoever is not authenticated never reaches the stage, and has one line all the same (filters/authn_audit.go). */
 export function recordAnswer(turn: ServerTurn, flight: InFlight, reply: Reply): void {
   if (flight.identity == null) return;
-  if (flight.user === null || flight.info.verb === 'watch') record(turn, flight, 'ResponseStarted', reply);
+  if (flight.user === null || flight.info.verb === 'watch')
+    record(turn, flight, 'ResponseStarted', reply);
   if (flight.user !== null) record(turn, flight, 'ResponseComplete', reply);
 }
 
-export function record(turn: ServerTurn, flight: InFlight, stage: AuditEvent['stage'], reply?: Reply): void {
+export function record(
+  turn: ServerTurn,
+  flight: InFlight,
+  stage: AuditEvent['stage'],
+  reply?: Reply,
+): void {
   const { options, epoch } = turn.state;
   if (options.audit === null) return;
   const rule = options.audit.rules.find((one) => holds(one, flight));
@@ -57,7 +63,10 @@ export function record(turn: ServerTurn, flight: InFlight, stage: AuditEvent['st
 /** Not drawn: switching the log on shall change no name in the run. */
 function idOf({ state }: ServerTurn, { request, since }: InFlight): string {
   const hash = sha256Hex(`${state.seed} ${request.id} ${since}`);
-  return request.headers?.['audit-id'] ?? hash.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
+  return (
+    request.headers?.['audit-id'] ??
+    hash.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5')
+  );
 }
 
 function verbOf({ info, request }: InFlight): string {
@@ -80,8 +89,16 @@ function referenceOf({ info, sent }: InFlight) {
 }
 
 /** A body that was never decoded is not recorded, whatever the level. */
-function outcomeOf({ level }: AuditRule, { sent, kind, info, request }: InFlight, { code, body }: Reply) {
-  const { kind: _, apiVersion, ...status } = (body as Status).kind === 'Status' ? (body as Status) : ({} as Partial<Status>);
+function outcomeOf(
+  { level }: AuditRule,
+  { sent, kind, info, request }: InFlight,
+  { code, body }: Reply,
+) {
+  const {
+    kind: _,
+    apiVersion,
+    ...status
+  } = (body as Status).kind === 'Status' ? (body as Status) : ({} as Partial<Status>);
   const isRaw = kind !== null && (request.method === 'PATCH' || request.method === 'DELETE');
   const requestObject = isRaw ? request.body : sent;
   const isObject = info.isResource && typeof body === 'object';
@@ -104,7 +121,9 @@ function holds(rule: AuditRule, flight: InFlight): boolean {
   if (namespaces.length + resources.length > 0) return info.isResource && isAbout(rule, info);
   return fits(
     nonResourceURLs,
-    (url) => !info.isResource && (url.endsWith('*') ? info.path.startsWith(url.slice(0, -1)) : url === info.path),
+    (url) =>
+      !info.isResource &&
+      (url.endsWith('*') ? info.path.startsWith(url.slice(0, -1)) : url === info.path),
   );
 }
 

@@ -12,7 +12,17 @@ import {
   type PriorityLevel,
   type Queuing,
 } from '../kinds/flowObjects';
-import type { CacheChange, Fairness, Flow, InFlight, Level, Reply, RequestInfo, User, Verdict } from '../types';
+import type {
+  CacheChange,
+  Fairness,
+  Flow,
+  InFlight,
+  Level,
+  Reply,
+  RequestInfo,
+  User,
+  Verdict,
+} from '../types';
 import { objectsUnder } from './cache';
 import type { ServerTurn } from './etcd';
 import { ownRequest } from './loopback';
@@ -32,7 +42,10 @@ export function concernsFairness({ key }: CacheChange): boolean {
 /** Reads the objects anew. Returns the requests that tell FlowSchemas whether their level exists. */
 export function shareSeats(turn: ServerTurn): ApiRequest[] {
   const { options, fairness } = turn.state;
-  const [reads, writes] = [options['max-requests-inflight'], options['max-mutating-requests-inflight']];
+  const [reads, writes] = [
+    options['max-requests-inflight'],
+    options['max-mutating-requests-inflight'],
+  ];
   const level = (name: string, seats: number | null, queuing: Queuing | null = null): Level => ({
     ...(fairness.levels.find((one) => one.name === name) ?? UNUSED),
     name,
@@ -40,11 +53,14 @@ export function shareSeats(turn: ServerTurn): ApiRequest[] {
     queuing,
   });
   if (!options['enable-priority-and-fairness']) {
-    setFairness(turn, { levels: [level('readOnly', reads || null), level('mutating', writes || null)] });
+    setFairness(turn, {
+      levels: [level('readOnly', reads || null), level('mutating', writes || null)],
+    });
     return [];
   }
   const stored = withMandatory<PriorityLevel>(turn, priorityLevelKind);
-  const sharesOf = ({ spec }: PriorityLevel) => (spec.limited ?? spec.exempt)?.nominalConcurrencyShares ?? 0;
+  const sharesOf = ({ spec }: PriorityLevel) =>
+    (spec.limited ?? spec.exempt)?.nominalConcurrencyShares ?? 0;
   const sum = stored.reduce((all, one) => all + sharesOf(one), 0);
   const levels = stored.map((one) => {
     const { limited } = one.spec;
@@ -89,7 +105,9 @@ function statusFor(turn: ServerTurn, { metadata, spec, status }: FlowSchema, isM
     method: 'PATCH',
     path: pathOf(flowSchemaKind, { name: metadata.name, sub: 'status' }),
     headers: { 'content-type': 'application/merge-patch+json' },
-    body: { status: { conditions: [{ ...wanted, lastTransitionTime: timestamp(epoch, turn.now) }] } },
+    body: {
+      status: { conditions: [{ ...wanted, lastTransitionTime: timestamp(epoch, turn.now) }] },
+    },
   });
 }
 
@@ -101,7 +119,8 @@ export function seat(turn: ServerTurn, from: InFlight): Verdict {
   const flight = isFair ? classified(turn, from, user) : limited(from);
   const { flow } = flight;
   const level = turn.state.fairness.levels.find(({ name }) => name === flow?.level);
-  if (flow === undefined || level === undefined || hasRoom(turn, level)) return { event: 'PASSED', flight };
+  if (flow === undefined || level === undefined || hasRoom(turn, level))
+    return { event: 'PASSED', flight };
   // The plain limit lets administrators pass, so that somebody can mend things (server/filters/maxinflight.go).
   if (!isFair && user.groups.includes('system:masters')) return { event: 'PASSED' };
   if (level.queuing === null)
@@ -154,7 +173,9 @@ function isSubject({ user, group, serviceAccount }: FlowSubject, { name, groups 
   if (user !== undefined) return user.name === '*' || user.name === name;
   if (group !== undefined) return group.name === '*' || groups.includes(group.name);
   const within = `system:serviceaccount:${serviceAccount?.namespace}:`;
-  return serviceAccount?.name === '*' ? name.startsWith(within) : name === within + serviceAccount?.name;
+  return serviceAccount?.name === '*'
+    ? name.startsWith(within)
+    : name === within + serviceAccount?.name;
 }
 
 function has(names: readonly string[] | undefined, name: string): boolean {
@@ -182,7 +203,10 @@ function covers(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) {
 function hasRoom({ state: { inFlight } }: ServerTurn, { name, seats }: Level): boolean {
   // Whoever asks is in flight too.
   if (seats === null || inFlight.length <= seats) return true;
-  return inFlight.filter(({ flow, stage }) => flow?.level === name && stage !== 'fairness').length < seats;
+  return (
+    inFlight.filter(({ flow, stage }) => flow?.level === name && stage !== 'fairness').length <
+    seats
+  );
 }
 
 function waitingAt({ state }: ServerTurn, level: string): InFlight[] {
@@ -193,7 +217,10 @@ function waitingAt({ state }: ServerTurn, level: string): InFlight[] {
  * Shuffle sharding: a flow is always dealt the same few queues, so that one that fills its own leaves nearly every
  * other flow an empty one (util/shufflesharding). The hash is read as digits that each pick one of the cards left.
  */
-export function handOf(flow: Pick<Flow, 'schema' | 'distinguisher'>, { queues, handSize }: Queuing): number[] {
+export function handOf(
+  flow: Pick<Flow, 'schema' | 'distinguisher'>,
+  { queues, handSize }: Queuing,
+): number[] {
   const bytes = sha256Hex(`${flow.schema}\0${flow.distinguisher}`).slice(0, 16).match(/../g) ?? [];
   let hash = BigInt(`0x${bytes.toReversed().join('')}`);
   const hand: number[] = [];
@@ -211,7 +238,9 @@ export function handOf(flow: Pick<Flow, 'schema' | 'distinguisher'>, { queues, h
 export function nextSeated(turn: ServerTurn): InFlight | null {
   const { fairness, inFlight } = turn.state;
   if (!fairness.isQueuing) return null;
-  const names = new Set(inFlight.filter(({ stage }) => stage === 'fairness').map(({ flow }) => flow?.level ?? ''));
+  const names = new Set(
+    inFlight.filter(({ stage }) => stage === 'fairness').map(({ flow }) => flow?.level ?? ''),
+  );
   if (names.size === 0) setFairness(turn, { isQueuing: false });
   for (const name of names) {
     // A level that has been deleted holds nobody back.
@@ -220,7 +249,9 @@ export function nextSeated(turn: ServerTurn): InFlight | null {
     const waiting = waitingAt(turn, name);
     const queueOf = ({ flow }: InFlight) => flow?.queue ?? 0;
     const later = waiting.filter((one) => queueOf(one) > (level?.served ?? -1));
-    const next = (later.length > 0 ? later : waiting).reduce((a, b) => (queueOf(b) < queueOf(a) ? b : a));
+    const next = (later.length > 0 ? later : waiting).reduce((a, b) =>
+      queueOf(b) < queueOf(a) ? b : a,
+    );
     setLevel(turn, name, (one) => ({ ...one, served: queueOf(next) }));
     turn.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
     return next;
@@ -229,13 +260,18 @@ export function nextSeated(turn: ServerTurn): InFlight | null {
 }
 
 /** `why` as the metric apiserver_flowcontrol_rejected_requests_total names it. */
-export function turnAway(turn: ServerTurn, flow: Flow, why: 'concurrency-limit' | 'queue-full' | 'time-out'): Reply {
+export function turnAway(
+  turn: ServerTurn,
+  flow: Flow,
+  why: 'concurrency-limit' | 'queue-full' | 'time-out',
+): Reply {
   const second = Math.floor(turn.now / 1_000_000);
   setLevel(turn, flow.level, (one) => ({
     ...(flow.schema === '' ? one : dropped(one, second)),
     rejected: one.rejected + 1,
   }));
-  const retryAfter = turn.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
+  const retryAfter =
+    turn.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
   note(turn, 'turnedAway', { ...flow, why, retryAfter });
   const headers = { 'retry-after': String(retryAfter) };
   return { code: 429, body: 'Too many requests, please try again later.\n', headers };
@@ -247,8 +283,12 @@ const LONGEST_RETRY = 32;
 function dropped(level: Level, second: number): Level {
   const { drops, retryAfter, raisedAt } = level;
   const last = drops.at(-1);
-  if (last?.second === second) return { ...level, drops: drops.with(-1, { second, count: last.count + 1 }) };
-  const lately = drops.reduce((sum, one) => sum + (second - one.second <= retryAfter ? one.count : 0), 0);
+  if (last?.second === second)
+    return { ...level, drops: drops.with(-1, { second, count: last.count + 1 }) };
+  const lately = drops.reduce(
+    (sum, one) => sum + (second - one.second <= retryAfter ? one.count : 0),
+    0,
+  );
   const next = { ...level, drops: [...drops.slice(-LONGEST_RETRY), { second, count: 1 }] };
   if (lately >= 3 * retryAfter && second - raisedAt >= retryAfter)
     return { ...next, retryAfter: Math.min(2 * retryAfter, LONGEST_RETRY), raisedAt: second };
@@ -256,7 +296,9 @@ function dropped(level: Level, second: number): Level {
 }
 
 function setLevel(turn: ServerTurn, name: string, change: (level: Level) => Level): void {
-  setFairness(turn, { levels: turn.state.fairness.levels.map((one) => (one.name === name ? change(one) : one)) });
+  setFairness(turn, {
+    levels: turn.state.fairness.levels.map((one) => (one.name === name ? change(one) : one)),
+  });
 }
 
 function setFairness(turn: ServerTurn, change: Partial<Fairness>): void {

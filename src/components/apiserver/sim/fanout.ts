@@ -1,4 +1,3 @@
-import { record } from './audit';
 import type { SortedMap } from '../../../kernel/sortedMap';
 import type { ApiWatch, WatchedChange } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
@@ -6,6 +5,7 @@ import { isMet, parseSelector } from '../../../kube/labelSelectors';
 import type { KubeObject, Requirement } from '../../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
+import { record } from './audit';
 import { objectsUnder } from './cache';
 import { type ServerTurn, withVersion } from './etcd';
 import { expired } from './status';
@@ -220,7 +220,8 @@ export function closeWatchers(
     for (const watcher of some) {
       if (left.includes(watcher)) continue;
       turn.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
-      if (watcher.audited) record(turn, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
+      if (watcher.audited)
+        record(turn, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
       const last = watcher.wantsBookmarks
         ? [bookmark(watcher.kind, turn.state.cache.revision)]
         : [];

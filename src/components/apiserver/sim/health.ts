@@ -49,14 +49,18 @@ export function health(turn: ServerTurn, flight: InFlight): Verdict | null {
     event: 'ANSWERED',
     reply: { code: failed.length > 0 ? 500 : 200, body },
   });
-  if (failed.length === 0 && (only !== undefined || !('verbose' in info.query))) return answer('ok');
-  if (only !== undefined) return answer(`internal server error: ${failed[0]?.fault(turn.state, flight)}\n`);
+  if (failed.length === 0 && (only !== undefined || !('verbose' in info.query)))
+    return answer('ok');
+  if (only !== undefined)
+    return answer(`internal server error: ${failed[0]?.fault(turn.state, flight)}\n`);
   const lines = checks.map((one) => {
     if (failed.includes(one)) return `[-]${one.name} failed: reason withheld`;
     return `[+]${one.name} ${asked.includes(one) ? 'ok' : 'excluded: ok'}`;
   });
   const unknown = excluded.filter((name) => !checks.some((one) => one.name === name)).sort();
   if (unknown.length > 0)
-    lines.push(`warn: some health checks cannot be excluded: no matches for "${unknown.join('","')}"`);
+    lines.push(
+      `warn: some health checks cannot be excluded: no matches for "${unknown.join('","')}"`,
+    );
   return answer(`${lines.join('\n')}\n${probe} check ${failed.length > 0 ? 'failed' : 'passed'}\n`);
 }

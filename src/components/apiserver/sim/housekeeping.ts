@@ -1,10 +1,10 @@
-import { addressAt } from '../kinds/serviceKind';
 import type { ApiRequest } from '../../../kube/api';
 import { pathOf } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import type { KvResponse } from '../../etcd/kv/types';
 import { kindAt } from '../kinds';
 import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
+import { addressAt } from '../kinds/serviceKind';
 import type { Compactor } from '../types';
 import { askEtcd, rangeOf, type ServerTurn } from './etcd';
 import { registryKey } from './reading';
@@ -146,7 +146,10 @@ export function founding(turn: ServerTurn): ApiRequest | null {
       },
       method: 'POST',
       path: pathOf(kind, { namespace: metadata.namespace }),
-      body: resource === 'services' && 'spec' in object ? { ...object, spec: { ...object.spec, clusterIP: addressAt(state.options.services, 1) } } : object,
+      body:
+        resource === 'services' && 'spec' in object
+          ? { ...object, spec: { ...object.spec, clusterIP: addressAt(state.options.services, 1) } }
+          : object,
     };
   }
   return null;

@@ -1,5 +1,5 @@
-import { numberOfAddress } from '../kinds/serviceKind';
 import { allowsAll, FLAGS, type FlagValues, fieldsOf, goDuration, isIPv4 } from '../flags';
+import { numberOfAddress } from '../kinds/serviceKind';
 import type { Machine, Options, RequestInfo, TokenUser } from '../types';
 import { FLAG_NAMES, type Flags } from '../verbs';
 import { faultOfOrigins } from './cors';
@@ -46,7 +46,8 @@ const isLoopback = (address: string) => address.startsWith('127.');
 
 function rangeOf(cidr: string): Options['services'] | string {
   const [base = '', bits = ''] = cidr.split(/[/,]/);
-  if (!isIPv4(base) || !/^([12]?\d|3[0-2])$/.test(bits)) return 'service-cluster-ip-range[0] is not a valid cidr';
+  if (!isIPv4(base) || !/^([12]?\d|3[0-2])$/.test(bits))
+    return 'service-cluster-ip-range[0] is not a valid cidr';
   const size = (0xffffffff >>> Math.min(Number(bits), 31)) + 1;
   if (size < 8)
     return 'error determining service IP ranges for primary service cidr: the service cluster IP range must be at least 8 IP addresses';
@@ -55,26 +56,38 @@ function rangeOf(cidr: string): Options['services'] | string {
 
 /** What it runs into while it sets itself up; the first one ends it. */
 function obstacleOf(values: FlagValues, machine: Machine): string {
-  const { 'bind-address': bound, 'audit-policy-file': policy, 'endpoint-reconciler-type': type } = values;
+  const {
+    'bind-address': bound,
+    'audit-policy-file': policy,
+    'endpoint-reconciler-type': type,
+  } = values;
   if (!isAnywhere(bound) && !isLoopback(bound) && bound !== machine.address)
     return `failed to create listener: failed to listen on ${bound}:6443: listen tcp ${bound}:6443: bind: cannot assign requested address`;
   const unusable = faultOfPair(values['tls-cert-file'], values['tls-private-key-file']);
   if (unusable !== '') return unusable;
-  if (values['enable-priority-and-fairness'] && values['max-requests-inflight'] + values['max-mutating-requests-inflight'] === 0)
+  if (
+    values['enable-priority-and-fairness'] &&
+    values['max-requests-inflight'] + values['max-mutating-requests-inflight'] === 0
+  )
     return 'invalid configuration: MaxRequestsInFlight=0 and MaxMutatingRequestsInFlight=0; they must add up to something positive';
   if (policy !== '' && machine.audit === null)
     return `loading audit policy file: failed to read file path "${policy}": ${missing(policy)}`;
-  return ['lease', 'master-count', 'none'].includes(type) ? '' : `Reconciler not implemented: ${type}`;
+  return ['lease', 'master-count', 'none'].includes(type)
+    ? ''
+    : `Reconciler not implemented: ${type}`;
 }
 
 function faultOfPair(certificate: string, key: string): string {
-  if (certificate === '' || key === '') return certificate === key ? '' : 'missing filename for serving cert';
+  if (certificate === '' || key === '')
+    return certificate === key ? '' : 'missing filename for serving cert';
   const files = [`${PKI}/apiserver.crt`, `${PKI}/apiserver.key`];
   const lacking = [certificate, key].find((path) => !files.includes(path));
   if (lacking !== undefined) return missing(lacking);
   if (certificate !== files[0])
     return 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched';
-  return key === files[1] ? '' : 'tls: found a certificate rather than a key in the PEM for the private key';
+  return key === files[1]
+    ? ''
+    : 'tls: found a certificate rather than a key in the PEM for the private key';
 }
 
 function valuesOf(flags: Flags): FlagValues | string {
@@ -156,4 +169,9 @@ function tokensOf(path: string, file: string | null): readonly TokenUser[] | str
 }
 
 /** Of a server that has not started yet; the defaults have no fault. */
-export const NO_OPTIONS = optionsOf({ address: '192.168.0.1', flags: {}, tokens: null, audit: null }) as Options;
+export const NO_OPTIONS = optionsOf({
+  address: '192.168.0.1',
+  flags: {},
+  tokens: null,
+  audit: null,
+}) as Options;

@@ -1,31 +1,31 @@
-import { goDuration } from '../flags';
-import { audit, recordAnswer } from './audit';
-import { seat } from './fairness';
-import { HEALTH, health } from './health';
-import { patienceOf } from './options';
-import { badRequest } from './status';
 import { assert } from '../../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../../kube/api';
 import { note, wake } from '../../../kube/daemon';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
+import { goDuration } from '../flags';
 import { kindAt, VERSIONS } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
 import { authenticate } from './access/authentication';
 import { impersonate } from './access/authorization';
 import { admit } from './admission/chain';
+import { audit, recordAnswer } from './audit';
 import { cors } from './cors';
 import { customKindAt, customKinds } from './definitions';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn } from './etcd';
+import { seat } from './fairness';
+import { HEALTH, health } from './health';
 import { checkOptions, negotiate } from './negotiation';
 import { describeObjects } from './openapi';
+import { patienceOf } from './options';
 import { page, read, registryKey } from './reading';
 import { nextStage, type StageEvent } from './requestChart';
 import { infoOf } from './requestInfo';
 import {
+  badRequest,
   forbidden,
   NO_METHOD,
   NO_RESOURCE,
@@ -116,7 +116,8 @@ export function receive(turn: ServerTurn, request: ApiRequest): void {
   };
   const { inFlight } = turn.state;
   if (inFlight.length === 0) watchDeadlines(turn);
-  if (flight.info.query.timeout) wake(turn, `deadline/${request.id}`, timeFor(turn, flight), { type: 'DEADLINE' });
+  if (flight.info.query.timeout)
+    wake(turn, `deadline/${request.id}`, timeFor(turn, flight), { type: 'DEADLINE' });
   turn.state = { ...turn.state, inFlight: [...inFlight, flight] };
   advance(turn, flight);
 }
@@ -171,7 +172,13 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { code, body, headers } = presented(turn, flight, answer);
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
-  const why = code >= 400 ? { stage, message: typeof body === 'string' ? body.trim() : ((body as Status).message ?? '') } : {};
+  const why =
+    code >= 400
+      ? {
+          stage,
+          message: typeof body === 'string' ? body.trim() : ((body as Status).message ?? ''),
+        }
+      : {};
   note(turn, 'replied', {
     request: request.id,
     method: request.method,
@@ -285,9 +292,10 @@ export function expire(turn: ServerTurn): void {
     // An answer to the server itself may have ended another one of these.
     if (flight.since + time > turn.now || !turn.state.inFlight.includes(flight)) continue;
     dropCalls(turn, flight.request.id);
-    const message = time !== WRITE_MOST
-      ? 'Timeout: request did not complete within the allotted timeout'
-      : 'Timeout: request did not complete within requested timeout - context deadline exceeded';
+    const message =
+      time !== WRITE_MOST
+        ? 'Timeout: request did not complete within the allotted timeout'
+        : 'Timeout: request did not complete within requested timeout - context deadline exceeded';
     reply(turn, flight, refusal(timeout(message)));
   }
   const due = turn.state.inFlight.map((one) => one.since + timeFor(turn, one) - turn.now);
@@ -296,7 +304,8 @@ export function expire(turn: ServerTurn): void {
 
 function route(turn: ServerTurn, flight: InFlight): Verdict {
   const { info } = flight;
-  if (!info.isResource) return health(turn, flight) ?? { event: 'ANSWERED', reply: answerPath(turn, flight) };
+  if (!info.isResource)
+    return health(turn, flight) ?? { event: 'ANSWERED', reply: answerPath(turn, flight) };
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
   const kind = kindAt(apiVersion, info.resource) ?? customKindAt(turn, info, flight.request);
   const { subresource, verb, namespace, name } = info;
@@ -334,4 +343,3 @@ function answerPath(turn: ServerTurn, { info, request }: InFlight): Reply {
     describeObjects(kinds, info.path) ?? { code: 404, body: '404 page not found\n' }
   );
 }
-

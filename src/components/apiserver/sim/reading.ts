@@ -1,4 +1,3 @@
-import { record } from './audit';
 import { drawInteger } from '../../../kernel/draw';
 import type { ApiResponse } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
@@ -9,6 +8,7 @@ import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { Kind } from '../kinds/kind';
 import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
+import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
 import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
 import { fieldsOf, filterOf, openWatcher } from './fanout';
@@ -267,7 +267,13 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     wantsBookmarks: allowWatchBookmarks === 'true',
     asTable: wantsTable(request.headers?.accept),
   };
-  const head: ApiResponse = { type: 'ApiResponse', id: request.id, code: 200, body: null, ...(flight.headers && { headers: flight.headers }) };
+  const head: ApiResponse = {
+    type: 'ApiResponse',
+    id: request.id,
+    code: 200,
+    body: null,
+    ...(flight.headers && { headers: flight.headers }),
+  };
   record(turn, flight, 'ResponseStarted', { code: 200, body: '' });
   turn.effects.push({ kind: 'send', to: request.client, body: head });
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);

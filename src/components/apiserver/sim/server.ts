@@ -1,5 +1,3 @@
-import { advertise, advertised } from './advertising';
-import { concernsFairness, NO_FAIRNESS, nextSeated, type QueueOver, shareSeats, turnAway } from './fairness';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
@@ -10,6 +8,7 @@ import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
 import type { ApiServerState, EtcdCall } from '../types';
 import { type AuditPolicy, changed, type FlagChanges } from '../verbs';
+import { advertise, advertised } from './advertising';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
 import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
@@ -21,6 +20,14 @@ import {
   type ServerTurn,
   silentMember,
 } from './etcd';
+import {
+  concernsFairness,
+  NO_FAIRNESS,
+  nextSeated,
+  type QueueOver,
+  shareSeats,
+  turnAway,
+} from './fairness';
 import { allWatchers, closeWatchers, sendBookmarks, tellWatchers, type WatchOver } from './fanout';
 import {
   claimCompaction,
@@ -48,7 +55,11 @@ export const apiServer: Component<ApiServerState> = {
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
     if (body.type !== 'FLAGS') return living.react(state, event);
-    const machine = { ...state.machine, flags: changed(state.machine.flags, body.set), audit: body.audit ?? state.machine.audit };
+    const machine = {
+      ...state.machine,
+      flags: changed(state.machine.flags, body.set),
+      audit: body.audit ?? state.machine.audit,
+    };
     // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
     const replaced = { ...state, machine, failure: null, status: 'running' } as const;
     return living.react(replaced, { ...event, body: { type: 'EXIT' } });
@@ -127,14 +138,19 @@ function askItself(turn: ServerTurn, requests: readonly ApiRequest[]): void {
   for (const request of requests) receive(turn, request);
 }
 
-const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+const UNTRUSTED =
+  'tls: failed to verify certificate: x509: certificate signed by unknown authority';
 
 /** It runs, but nothing listens where the client calls, or the client does not believe who answers. */
 function isBarred({ state, event, effects }: ServerTurn): boolean {
   const { barred } = state.options;
   if (barred === null || !['ApiRequest', 'ApiDial'].includes(event.body.type)) return false;
   const { id = '' } = event.body as Partial<ApiRequest>;
-  const body: ApiRefused = { type: 'ApiRefused', id, ...(barred === 'self-signed' && { why: UNTRUSTED }) };
+  const body: ApiRefused = {
+    type: 'ApiRefused',
+    id,
+    ...(barred === 'self-signed' && { why: UNTRUSTED }),
+  };
   effects.push({ kind: 'send', to: event.from, body });
   return true;
 }
@@ -183,7 +199,9 @@ function hear(turn: ServerTurn): void {
       askItself(turn, advertise(turn));
       return;
     case 'QUEUE_OVER': {
-      const flight = turn.state.inFlight.find(({ request }) => request.id === (body as QueueOver).id);
+      const flight = turn.state.inFlight.find(
+        ({ request }) => request.id === (body as QueueOver).id,
+      );
       if (flight?.flow) reply(turn, flight, turnAway(turn, flight.flow, 'time-out'));
       return;
     }

@@ -1,4 +1,3 @@
-import { BY_POLICY } from '../kinds/podRules';
 import { isSameJson } from '../../../kernel/json';
 import { timestamp } from '../../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../../kube/types';
@@ -6,6 +5,7 @@ import { KINDS } from '../kinds';
 import { type Causes, invalidValue } from '../kinds/causes';
 import { fieldOf, type Kind, withField } from '../kinds/kind';
 import { metadataCauses } from '../kinds/metadataRules';
+import { BY_POLICY } from '../kinds/podRules';
 import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
@@ -401,7 +401,9 @@ export function validate(turn: ServerTurn, flight: InFlight): Verdict {
   const causes: Causes = [
     ...metadataCauses(object, existing, kind.name),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
-  ].filter(({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)));
+  ].filter(
+    ({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)),
+  );
   if (causes.length > 0) return refuse(invalid(kind, object.metadata.name, causes));
   const warnings = [...new Set([...flight.warnings, ...kind.warned(object, existing)])];
   return { event: 'PASSED', flight: { ...flight, warnings } };

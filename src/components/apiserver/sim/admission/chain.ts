@@ -1,4 +1,3 @@
-import { failure } from '../status';
 import type { KubeObject } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
 import type { InFlight, User, Verdict } from '../../types';
@@ -7,7 +6,7 @@ import { isDryRun } from '../deleting';
 import { drawBelow } from '../draws';
 import type { ServerTurn } from '../etcd';
 import { askSelf, sleep } from '../loopback';
-import { invalid, qualified, refusal, refuse } from '../status';
+import { failure, invalid, qualified, refusal, refuse } from '../status';
 import { scaleOf } from '../subresources';
 import { ALLOWED, type Attributes, type Decision } from './plugin';
 import { type Phase, pluginsFor } from './plugins';
@@ -37,8 +36,14 @@ export function admit(turn: ServerTurn, from: InFlight): Verdict {
   if (kind.allocated === null || object === null || info.verb === 'delete')
     return { event: 'PASSED', flight };
   const others = objectsUnder(turn, kind.prefix);
-  const given = kind.allocated(object, others, (below) => drawBelow(turn, below), turn.state.options.services);
-  if (typeof given === 'string') return refuse(failure(500, 'InternalError', `Internal error occurred: ${given}`));
+  const given = kind.allocated(
+    object,
+    others,
+    (below) => drawBelow(turn, below),
+    turn.state.options.services,
+  );
+  if (typeof given === 'string')
+    return refuse(failure(500, 'InternalError', `Internal error occurred: ${given}`));
   return 'metadata' in given
     ? { event: 'PASSED', flight: { ...flight, object: given } }
     : refuse(invalid(kind, object.metadata.name, given));
