@@ -21,6 +21,7 @@ const OTHERS = [
   'V1DeleteOptions',
   'V1Scale',
   'V1Eviction',
+  'AuthenticationV1TokenRequest',
 ];
 
 /** The client knows these only as strings. */
@@ -179,5 +180,5 @@ function typeOf(type: string, format: string, isQuantity: boolean): string {
 /** `V1Container` is `Container` in Go; a name that several groups have keeps its group: `RbacSubject`. */
 function nameOf(model: string): string {
   if (model.startsWith('V1HorizontalPodAutoscaler')) return model;
-  return model.replace(/(Core)?V[12]/, '');
+  return model.replace(/(Core|Authentication)?V[12]/, '');
 }

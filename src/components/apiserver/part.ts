@@ -71,6 +71,7 @@ function stateOf(
     founded: 0,
     stocking: 0,
     masterLease: 0,
+    unseen: [],
     fairness: NO_FAIRNESS,
     isServing: false,
   };

@@ -68,6 +68,8 @@ export interface ApiServerState extends ProcessState {
   /** The lease in etcd under which its address lies; 0 = none yet. */
   readonly masterLease: number;
   readonly fairness: Fairness;
+  /** What it has given addresses to and stored lately: its cache may not know yet. */
+  readonly unseen: readonly KubeObject[];
   /** How many of the objects that it looks after itself it has seen to. */
   readonly founded: number;
   /** It looks over the objects of `stock.ts` as soon as its cache has this revision. */

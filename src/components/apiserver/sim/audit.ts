@@ -38,7 +38,8 @@ export function record(
   const rule = options.audit.rules.find((one) => holds(one, flight));
   if (rule === undefined || rule.level === 'None') return;
   if ([options.audit, rule].some(({ omitStages }) => omitStages?.includes(stage))) return;
-  const { request, info, user, identity, annotations } = flight;
+  const { request, info, user, identity } = flight;
+  const annotations = annotationsOf(flight);
   const userAgent = request.headers?.['user-agent'];
   const event: AuditEvent = {
     kind: 'Event',
@@ -58,6 +59,18 @@ export function record(
     ...(Object.keys(annotations).length > 0 && { annotations }),
   };
   note(turn, 'audited', { ...event });
+}
+
+/** endpoints/filters/authorization.go; a refused impersonation has not come so far. */
+function annotationsOf({ annotations, decisions, stage }: InFlight): InFlight['annotations'] {
+  if (decisions === undefined || stage === 'impersonation') return annotations;
+  const allowed = decisions.find(({ isAllowed }) => isAllowed);
+  return {
+    'authorization.k8s.io/decision': allowed ? 'allow' : 'forbid',
+    'authorization.k8s.io/reason':
+      allowed?.reason ?? decisions.flatMap(({ reason }) => reason || []).join('\n'),
+    ...annotations,
+  };
 }
 
 /** Not drawn: switching the log on shall change no name in the run. */

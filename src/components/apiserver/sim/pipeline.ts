@@ -5,17 +5,19 @@ import type { KubeList, KubeObject, Status } from '../../../kube/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { goDuration } from '../flags';
-import { kindAt, VERSIONS } from '../kinds';
+import { KINDS, kindAt, VERSIONS } from '../kinds';
 import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
 import { authenticate } from './access/authentication';
-import { impersonate } from './access/authorization';
+import { authorize, impersonate, overreach } from './access/authorization';
+import { questionRule } from './access/reviews';
 import { admit } from './admission/chain';
 import { audit, recordAnswer } from './audit';
+import { unseenBy } from './cache';
 import { cors } from './cors';
 import { customKindAt, customKinds } from './definitions';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
-import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn } from './etcd';
+import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn, withVersion } from './etcd';
 import { seat } from './fairness';
 import { HEALTH, health } from './health';
 import { checkOptions, negotiate } from './negotiation';
@@ -29,6 +31,7 @@ import {
   forbidden,
   NO_METHOD,
   NO_RESOURCE,
+  qualified,
   refusal,
   refuse,
   timeout,
@@ -41,7 +44,7 @@ type Rule = (turn: ServerTurn, flight: InFlight) => Verdict;
 
 const PASSED: Verdict = { event: 'PASSED' };
 
-/** One rule for each stage; those whose rules are not modelled let everything pass, and the README names them. */
+/** One rule for each stage. */
 const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   cors: ({ state }, flight) => badTimeout(flight) ?? cors(state.options, flight),
   // A balancer sends nobody to a server that is not ready yet: here they wait.
@@ -52,7 +55,7 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   audit,
   impersonation: impersonate,
   fairness: seat,
-  authorization: () => PASSED,
+  authorization: authorize,
   routing: route,
   negotiation: (_turn, flight) => {
     const refused = negotiate(flight) ?? checkOptions(flight);
@@ -62,7 +65,10 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   decoding: decodeBody,
   naming: matchNames,
   mutation: intend,
-  validation: validate,
+  validation: (turn, flight) => {
+    const refused = overreach(turn, flight);
+    return refused === null ? validate(turn, flight) : refuse(refused);
+  },
   admission: admit,
   storage: store,
   reading: read,
@@ -129,7 +135,7 @@ const JUDGING = new Set<Stage>(['mutation', 'validation', 'admission', 'storage'
 export function advance(turn: ServerTurn, from: InFlight): void {
   let flight = from;
   while (flight.stage !== 'answered') {
-    const verdict = RULES[flight.stage](turn, flight);
+    const verdict = (questionRule(flight) ?? RULES[flight.stage])(turn, flight);
     flight = ('flight' in verdict ? verdict.flight : undefined) ?? flight;
     if (verdict.event === 'WAITS') {
       keep(turn, flight);
@@ -264,6 +270,8 @@ function confirm(turn: ServerTurn, flight: InFlight, found: KubeObject | null): 
 
 function written(turn: ServerTurn, flight: InFlight, { succeeded, responses, rev }: TxnResponse) {
   if (succeeded) {
+    if (flight.kind?.allocated && flight.object !== null)
+      turn.state = { ...turn.state, unseen: [...unseenBy(turn), withVersion(flight.object, rev)] };
     const done = conclude(turn, flight, rev);
     if ('code' in done) reply(turn, flight, done);
     else advance(turn, done);
@@ -318,7 +326,9 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
       : namespace === '' || info.resource === 'namespaces');
   if (!isServed) return refuse(NO_RESOURCE);
   const isMany = name === '';
-  const isCreated = subresource === 'binding' || subresource === 'eviction';
+  if (kind.isQuestion && (!isMany || verb !== 'create'))
+    return refuse(isMany ? NO_METHOD : NO_RESOURCE);
+  const isCreated = ['binding', 'eviction', 'token'].includes(subresource);
   const isKnown = isMany
     ? !['update', 'patch'].includes(verb) &&
       (verb !== 'create' || !kind.isNamespaced || namespace !== '')
@@ -336,10 +346,21 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
 
 /** Paths that name no resource (pkg/server/mux: what nobody serves is told in plain text). */
 function answerPath(turn: ServerTurn, { info, request }: InFlight): Reply {
+  if (info.path === '/metrics') return { code: 200, body: metricsOf(turn.state) };
   const accept = request.headers?.accept ?? '';
   const kinds = [...VERSIONS, ...customKinds(turn)];
   return (
     describeServer(kinds, info.path, accept, turn.state.release) ??
     describeObjects(kinds, info.path) ?? { code: 404, body: '404 page not found\n' }
   );
+}
+
+/** Of the real server's hundreds of metrics, one. */
+function metricsOf({ cache }: ServerTurn['state']): string {
+  const name = 'apiserver_storage_objects';
+  const lines = KINDS.filter((kind) => !kind.isQuestion).map((kind) => {
+    const { length } = cache.objects.range(kind.prefix, `${kind.prefix.slice(0, -1)}0`);
+    return `${name}{resource="${qualified(kind)}"} ${length}\n`;
+  });
+  return `# TYPE ${name} gauge\n${lines.sort().join('')}`;
 }

@@ -91,6 +91,7 @@ const living = processOf<ApiServerState>({
     founded: 0,
     stocking: 0,
     masterLease: 0,
+    unseen: [],
     fairness: NO_FAIRNESS,
     isServing: false,
   }),
@@ -294,6 +295,7 @@ function hearStream(turn: ServerTurn, said: WatchResponseBody): void {
   }
   const changes = hearCache(turn, said);
   tellWatchers(turn, changes, (key) => anyKindOfKey(turn, key));
+  if (changes.some(concernsFairness)) askItself(turn, shareSeats(turn));
   if (noticeDefinitions(turn, changes)) tendDefinitions(turn);
   resumeReaders(turn);
 }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
 import type { InFlight, User, Verdict } from '../../types';
-import { objectsUnder } from '../cache';
+import { objectsUnder, unseenBy } from '../cache';
 import { isDryRun } from '../deleting';
 import { drawBelow } from '../draws';
 import type { ServerTurn } from '../etcd';
@@ -35,7 +35,12 @@ export function admit(turn: ServerTurn, from: InFlight): Verdict {
   const kind = flight.kind as Kind; // routing has found it
   if (kind.allocated === null || object === null || info.verb === 'delete')
     return { event: 'PASSED', flight };
-  const others = objectsUnder(turn, kind.prefix);
+  const leaving = turn.state.inFlight.flatMap((one) =>
+    one.kind === kind && one.stage === 'storage' && one.request !== flight.request
+      ? (one.object ?? [])
+      : [],
+  );
+  const others = [...objectsUnder(turn, kind.prefix), ...unseenBy(turn), ...leaving];
   const given = kind.allocated(
     object,
     others,
