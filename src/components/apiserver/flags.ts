@@ -1,8 +1,9 @@
 import { parseDuration } from '../values';
-import type { Text } from '../verb';
-import type { FlagName, Flags } from './verbs';
+import type { FlagName, Flags } from './commandLine';
 
 /** The flags of kube-apiserver 1.34, one record each. Defaults and errors are those of the real program. */
+
+type Text = Readonly<Record<'en' | 'ko', string>>;
 
 interface Flag<T> {
   /** An Error = the words with which Go refuses the text. */
@@ -159,8 +160,8 @@ export const FLAGS = {
     read: whole,
     usual: '1',
     does: {
-      en: 'How many addresses the Endpoints "kubernetes" keep. It starts no server and counts none.',
-      ko: 'Endpoints "kubernetes"에 남길 주소의 수예요. 서버를 띄우거나 세지는 않아요.',
+      en: 'How many addresses the Endpoints "kubernetes" keep. It starts no server and counts none. Above 1, a new CRD waits 5 s for the others.',
+      ko: 'Endpoints "kubernetes"에 남길 주소의 수예요. 서버를 띄우거나 세지는 않아요. 1보다 크면 새 CRD가 다른 서버를 5초 기다려요.',
     },
     ignored: {
       is: (flags: Flags) => flags['endpoint-reconciler-type'] !== 'master-count',

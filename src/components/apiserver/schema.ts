@@ -2,7 +2,6 @@ import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import { copiesOf } from '../spec';
 import { integer, name } from '../values';
-import type { ApiServerSpec } from './types';
 import {
   auditPolicy,
   changed,
@@ -11,7 +10,8 @@ import {
   READ_POLICY,
   READ_TOKENS,
   tokenFile,
-} from './verbs';
+} from './commandLine';
+import type { ApiServerSpec } from './types';
 
 /** What kubeadm writes into the static pod (cmd/kubeadm/app/phases/controlplane/manifests.go), with the range that kind gives it. */
 const KUBEADM: Flags = {

@@ -6,10 +6,10 @@ import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
 import type { KvRequest, LocalRequest } from '../etcd/kv/types';
+import type { AuditPolicy, AuditRule, Flags } from './commandLine';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
-import type { AuditPolicy, AuditRule, Flags } from './verbs';
 
 /** An API server: the only one that talks to etcd, and the only one that everybody else talks to. */
 
@@ -307,6 +307,8 @@ export interface InFlight {
   readonly isCurrent: boolean;
   /** The namespace as etcd has it, where the cache did not know it; null = not asked for. */
   readonly namespace: { readonly found: KubeObject | null } | null;
+  /** Of a body that came as text. */
+  readonly parsed?: ParsedBody;
   /** The body as it was decoded: each try begins with it. */
   readonly sent: KubeObject | null;
   /** What this try has made of the object, step by step. */
@@ -327,6 +329,12 @@ export interface InFlight {
   /** How often it was written in vain, because somebody else was quicker. */
   readonly tries: number;
   readonly warnings: readonly string[];
+}
+
+export interface ParsedBody {
+  readonly value: unknown;
+  /** What strict decoding would refuse, verbatim: fields that stand twice. */
+  readonly doubts: readonly string[];
 }
 
 export interface Mutation {
@@ -367,6 +375,9 @@ export type Verdict =
     }
   | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlight };
 
+/** What a client wants in place of objects; '' = themselves. */
+export type Form = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
+
 export interface Watcher {
   /** Of its request. */
   readonly id: string;
@@ -378,8 +389,8 @@ export interface Watcher {
   readonly wantsBookmarks: boolean;
   /** Its request, where the audit log is to hear of its end. */
   readonly audited?: InFlight;
-  /** Each change is a table of one row. */
-  readonly asTable: boolean;
+  /** In which it is told of each change. */
+  readonly form: Form;
 }
 
 /** As a bystander sees it. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { viewApiServer } from '../../../src/components/apiserver/observe';
 import { handOf } from '../../../src/components/apiserver/sim/fairness';
 import { optionsOf } from '../../../src/components/apiserver/sim/options';
-import type { FlagChanges, Flags } from '../../../src/components/apiserver/verbs';
+import type { FlagChanges, Flags } from '../../../src/components/apiserver/commandLine';
 import { viewEvent } from '../../../src/components/observe';
 import type { ApiResponse } from '../../../src/kube/api';
 import type { KubeObject, Status } from '../../../src/kube/types';

@@ -5,8 +5,6 @@ import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { TableHead } from '../../../ui/TableHead';
 import type { Action } from '../../list';
-import { flagOf } from '../flags';
-import type { ApiServerView } from '../types';
 import {
   AUDIT_LEVELS,
   changed,
@@ -14,7 +12,9 @@ import {
   type FlagChanges,
   READ_POLICY,
   READ_TOKENS,
-} from '../verbs';
+} from '../commandLine';
+import { flagOf } from '../flags';
+import type { ApiServerView } from '../types';
 import './serverSettings.css';
 
 /** What one can set on an API server's card. Each part is folded away, and costs nothing until it is opened. */

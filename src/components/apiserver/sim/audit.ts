@@ -2,8 +2,8 @@ import { sha256Hex } from '../../../kernel/sha256';
 import { note } from '../../../kube/daemon';
 import { microTime } from '../../../kube/time';
 import type { Status } from '../../../kube/types';
+import type { AuditRule } from '../commandLine';
 import type { AuditEvent, InFlight, Reply, RequestInfo, Verdict } from '../types';
-import type { AuditRule } from '../verbs';
 import type { ServerTurn } from './etcd';
 
 /**
@@ -40,7 +40,7 @@ export function record(
   if ([options.audit, rule].some(({ omitStages }) => omitStages?.includes(stage))) return;
   const { request, info, user, identity } = flight;
   const annotations = annotationsOf(flight);
-  const userAgent = request.headers?.['user-agent'];
+  const userAgent = request.headers?.['user-agent'] ?? request.agent;
   const event: AuditEvent = {
     kind: 'Event',
     apiVersion: 'audit.k8s.io/v1',

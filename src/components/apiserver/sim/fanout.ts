@@ -9,7 +9,7 @@ import { record } from './audit';
 import { objectsUnder } from './cache';
 import { type ServerTurn, withVersion } from './etcd';
 import { expired } from './status';
-import { changeAsTable } from './table';
+import { changeInForm } from './table';
 
 /** Who watches what, and what each is told (apiserver storage/cacher/cache_watcher.go). */
 
@@ -162,13 +162,13 @@ function seenBy(filter: Filter, { object, before, revision }: CacheChange): Watc
 
 function tell(
   turn: ServerTurn,
-  { id, client, asTable, kind, info }: Watcher,
+  watcher: Watcher,
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
-  const events = asTable
-    ? changes.map((change) => changeAsTable(turn, kind, info, change))
-    : inVersion(kind, changes);
+  const { id, client, form, kind } = watcher;
+  const events =
+    form === '' ? inVersion(kind, changes) : changes.map((one) => changeInForm(turn, watcher, one));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
   turn.effects.push({ kind: 'send', to: client, body });
 }

@@ -1,7 +1,7 @@
+import { FLAG_NAMES, type Flags } from '../commandLine';
 import { allowsAll, FLAGS, type FlagValues, fieldsOf, goDuration, isIPv4 } from '../flags';
 import { numberOfAddress } from '../kinds/serviceKind';
 import type { Machine, Options, RequestInfo, TokenUser } from '../types';
-import { FLAG_NAMES, type Flags } from '../verbs';
 import { faultOfOrigins } from './cors';
 
 /** What a starting server makes of its command line and its files. The texts are recorded from 1.34.3. */
