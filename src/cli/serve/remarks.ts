@@ -17,7 +17,8 @@ export function remarked(
 ): ApiResponse {
   const info = infoOf(request);
   const { code, body } = answer;
-  if (code === 404) return unserved(info, answer);
+  // A missing object has a name; what is not served has none.
+  if (code === 404 && (body as Status).details?.name === undefined) return unserved(info, answer);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return answer;
   const gaps = unmodelledOf(body as KubeObject, kube); // a write is answered with its object
   return warning(answer, ...gaps.map(({ message, remedy }) => `${message}; ${remedy}`));
@@ -65,9 +66,7 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   )
     return answer;
   const what = subresource === '' ? resource : `${resource}/${subresource}`;
-  const why = group.endsWith('authorization.k8s.io')
-    ? 'everybody may do everything'
-    : resource === 'pods'
+  const why = resource === 'pods'
       ? 'no program really runs in a container'
       : `there are ${MODELLED}`;
   // `describe` and `drain` read other kinds on the side, and go on only if these are not found.
