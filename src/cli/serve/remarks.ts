@@ -66,9 +66,8 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   )
     return answer;
   const what = subresource === '' ? resource : `${resource}/${subresource}`;
-  const why = resource === 'pods'
-      ? 'no program really runs in a container'
-      : `there are ${MODELLED}`;
+  const why =
+    resource === 'pods' ? 'no program really runs in a container' : `there are ${MODELLED}`;
   // `describe` and `drain` read other kinds on the side, and go on only if these are not found.
   const isRead = subresource === '' && ['get', 'list', 'watch'].includes(verb);
   const [code, reason] = isRead ? [404, 'NotFound'] : [501, 'NotImplemented'];

@@ -131,7 +131,9 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
 }
 
 function knows({ present }: LiveRun, token: string): boolean {
-  return [...present.entities].some(([id, { state }]) => id.startsWith('apiserver/') && isOwnToken(state as ApiServerState, token));
+  return [...present.entities].some(
+    ([id, { state }]) => id.startsWith('apiserver/') && isOwnToken(state as ApiServerState, token),
+  );
 }
 
 function isOwnHost({ headers, socket }: IncomingMessage): boolean {

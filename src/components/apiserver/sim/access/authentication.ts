@@ -152,7 +152,10 @@ function signatureOf({ state }: Pick<ServerTurn, 'state'>, payload: string): str
 /** Whether a token is one of this cluster's at all, whatever has become of it since. */
 export function isOwnToken(state: ServerTurn['state'], token: string): boolean {
   const [, payload = '', signature] = token.split('.');
-  return state.options.tokens.some((one) => one.token === token) || signature === signatureOf({ state }, payload);
+  return (
+    state.options.tokens.some((one) => one.token === token) ||
+    signature === signatureOf({ state }, payload)
+  );
 }
 
 /** Granted to clocks that differ (go-jose, jwt.DefaultLeeway). */
