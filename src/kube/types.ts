@@ -246,11 +246,15 @@ export interface Container {
     readonly valueFrom?: {
       readonly fieldRef?: { readonly apiVersion?: string; readonly fieldPath: string };
       readonly configMapKeyRef?: ConfigMapReference;
+      readonly secretKeyRef?: ConfigMapReference;
     };
   }[];
-  readonly envFrom?: readonly { readonly configMapRef?: ConfigMapReference }[];
+  readonly envFrom?: readonly {
+    readonly configMapRef?: ConfigMapReference;
+    readonly secretRef?: ConfigMapReference;
+  }[];
 }
-/** All of a ConfigMap, one `key` of it for a variable, or some `items` for a volume. */
+/** All of a ConfigMap or Secret, one `key` of it for a variable, or some `items` for a volume. */
 export interface ConfigMapReference {
   readonly name?: string;
   readonly optional?: boolean;
@@ -263,7 +267,11 @@ export interface ExecAction {
 export interface Probe {
   readonly exec?: ExecAction;
   /** The port's number or name. */
-  readonly httpGet?: { readonly path?: string; readonly port: number | string };
+  readonly httpGet?: {
+    readonly scheme?: string;
+    readonly path?: string;
+    readonly port: number | string;
+  };
   readonly tcpSocket?: { readonly port: number | string };
   readonly grpc?: { readonly port: number };
   readonly initialDelaySeconds?: number;

@@ -10,7 +10,7 @@ import {
   required,
   when,
 } from './causes';
-import { AGE, column, counted, firstOf, NAME } from './columns';
+import { AGE, column, firstOf, NAME } from './columns';
 import { type Kind, typedKind, withField } from './kind';
 import { dnsLabel, needed, pathSegment } from './metadataRules';
 import { completed, filled } from './podDefaults';
@@ -148,8 +148,8 @@ export const autoscalerKind = typedKind<Autoscaler>({
       ),
     ),
     column<Autoscaler>('MinPods', ({ spec }) => String(spec.minReplicas)),
-    counted<Autoscaler>('MaxPods', ({ spec }) => spec.maxReplicas),
-    counted<Autoscaler>('Replicas', ({ status }) => status.currentReplicas),
+    column<Autoscaler>('MaxPods', ({ spec }) => spec.maxReplicas),
+    column<Autoscaler>('Replicas', ({ status }) => status.currentReplicas ?? 0),
     AGE,
   ],
 });

@@ -360,7 +360,10 @@ function customKind({ metadata, spec, status }: Definition, version: Version): K
     shown: inVersion(apiVersion),
     ...(!subresources.status && { created: (object) => object, updated: (object) => object }),
     renewed: (object, before) => !isSameJson(content(object), content(before)),
-    refused: (object, before) => valueCauses(schema, object, '', before),
+    refused: (object, before) => [
+      ...valueCauses(schema, object, '', before),
+      ...replicaCauses(object, subresources.scale),
+    ],
     fields: (object) =>
       Object.fromEntries(
         selectableFields.map(({ jsonPath }) => [
@@ -369,6 +372,13 @@ function customKind({ metadata, spec, status }: Definition, version: Version): K
         ]),
       ),
     columns: [NAME, ...(printed?.map(columnOf) ?? [{ ...AGE, type: 'date' } as const])],
+  });
+}
+
+function replicaCauses(object: KubeObject, scale: ScalePaths | undefined): Causes {
+  return (scale ? [scale.specReplicasPath, scale.statusReplicasPath] : []).flatMap((path) => {
+    const count = Number(valueAt(object, path));
+    return when(count < 0, invalidValue(path, count, 'should be a non-negative integer'));
   });
 }
 

@@ -79,20 +79,10 @@ export const ingressKind = typedKind<Ingress>({
     before,
   ) => {
     const noted = metadata.annotations?.[CLASS] ?? named;
-    const shown = {
-      IngressClassName: named ?? null,
-      DefaultBackend: null,
-      TLS:
-        tls?.map(({ hosts = null, secretName = '' }) => ({
-          Hosts: hosts,
-          SecretName: secretName,
-        })) ?? null,
-      Rules: null,
-    };
     return [
       ...when(
         !rules && !defaultBackend,
-        invalidValue('spec', shown, 'either `defaultBackend` or `rules` must be specified'),
+        invalidValue('spec', null, 'either `defaultBackend` or `rules` must be specified'),
       ),
       ...(defaultBackend ? backendCauses(defaultBackend, 'spec.defaultBackend') : FINE),
       ...each(rules, 'spec.rules', ({ host = '', http }, at) => [
@@ -186,7 +176,7 @@ function backendCauses({ service, resource }: Backend, field: string): Causes {
 
 function referenceCauses({ apiGroup, kind, name }: Reference, field: string): Causes {
   return [
-    ...optional(`${field}.apiGroup`, apiGroup, subdomain),
+    ...(apiGroup === undefined ? FINE : judged(`${field}.apiGroup`, apiGroup, subdomain)),
     ...needed(`${field}.kind`, kind, pathSegment),
     ...needed(`${field}.name`, name, pathSegment),
   ];

@@ -70,7 +70,14 @@ const POD = {
 export function specDefaults(spec: PodSpec): PodSpec {
   const container = (one: Container) => containerDefaults(one, spec.hostNetwork === true);
   const whole = filled(spec, POD);
+  // The older field is another name of the same.
+  const account =
+    spec.serviceAccountName ||
+    (spec as { readonly serviceAccount?: string }).serviceAccount ||
+    undefined;
   return replaced(whole, {
+    serviceAccountName: account,
+    serviceAccount: account,
     containers: mapped(whole.containers, container),
     initContainers: mapped(whole.initContainers, container),
     volumes: mapped(whole.volumes, volumeDefaults),
@@ -87,7 +94,10 @@ export function podDefaults(spec: PodSpec): PodSpec {
 }
 
 export function templateDefaults(template: PodTemplate): PodTemplate {
-  return replaced(template, { spec: specDefaults(template.spec) });
+  return replaced(template, {
+    metadata: template.metadata ?? {},
+    spec: specDefaults(template.spec),
+  });
 }
 
 const PORT = { protocol: 'TCP' };
@@ -123,7 +133,8 @@ function envDefaults(variable: EnvVar): EnvVar {
 /** `latest`, also by not saying so, may mean something else tomorrow; a digest never does. */
 function pullPolicyOf(image: string): string {
   const [name = '', digest] = image.split('@');
-  if (digest !== undefined) return 'IfNotPresent';
+  // What cannot be read as a name has no tag.
+  if (digest !== undefined || /\s|^[^:.]*[A-Z]/.test(name)) return 'IfNotPresent';
   const last = name.slice(name.lastIndexOf('/') + 1);
   const tag = last.includes(':') ? last.slice(last.indexOf(':') + 1) : 'latest';
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
@@ -134,7 +145,8 @@ type Asking = Probe & { readonly httpGet?: object };
 
 function probeDefaults(probe: Asking | undefined): Probe | undefined {
   if (probe === undefined) return undefined;
-  const { httpGet } = probe;
+  const { httpGet, grpc } = probe;
+  if (grpc) return filled(replaced(probe, { grpc: filled(grpc, { service: '' }) }), PROBE);
   const asks = httpGet === undefined ? probe : replaced(probe, { httpGet: filled(httpGet, HTTP) });
   return filled(asks, PROBE);
 }
@@ -153,11 +165,19 @@ function requestDefaults(container: Container): Container {
 type Volume = NonNullable<PodSpec['volumes']>[number];
 /** rw-r--r--, in decimal as JSON has it. */
 const MODE = { defaultMode: 420 };
-const MOUNTED_FILES = ['configMap', 'secret', 'projected', 'downwardAPI'] as const;
+const MOUNTED_FILES = ['configMap', 'secret', 'projected'] as const;
 
 /** A volume without a source is an empty folder. */
 function volumeDefaults(volume: Volume): Volume {
   if (Object.keys(volume).length === 1) return { ...volume, emptyDir: {} };
+  if (volume.hostPath) return completed(volume, { hostPath: { type: '' } });
+  if (volume.downwardAPI)
+    return completed(volume, {
+      downwardAPI: {
+        ...MODE,
+        items: [{ fieldRef: (given: object) => filled(given, { apiVersion: 'v1' }) }],
+      },
+    });
   const source = MOUNTED_FILES.find((name) => volume[name] !== undefined);
   if (source === undefined) return volume;
   return replaced(volume, { [source]: filled(volume[source] as object, MODE) });

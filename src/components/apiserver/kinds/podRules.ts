@@ -1,7 +1,6 @@
 import { milliValueOf, nanosOf } from '../../../kube/quantity';
 import type { PodVolume } from '../../../kube/storage';
 import type {
-  ConfigMapReference,
   Container,
   PodSpec,
   PodTemplate,
@@ -15,6 +14,7 @@ import {
   atLeastZero,
   type Causes,
   duplicate,
+  each,
   FINE,
   forbiddenField,
   invalidValue,
@@ -28,10 +28,12 @@ import {
   judged,
   labelCauses,
   labelValue,
+  optional,
   qualifiedName,
   subdomain,
 } from './metadataRules';
 import { affinityCauses, spreadCauses } from './placementRules';
+import { envFromCauses, type Sources, sourceCauses, valueFromCauses } from './sourceRules';
 import { claimCauses } from './storageKinds';
 
 /** What is wrong with a pod's specification, in the order of pkg/apis/core/validation/validation.go, ValidatePodSpec. */
@@ -59,9 +61,12 @@ export function specCauses(spec: PodSpec, field: string): Causes {
         `${at('topologySpreadConstraints')}[${i}]`,
       ),
     ),
+    ...optional(at('serviceAccountName'), spec.serviceAccountName, subdomain),
     ...(activeDeadlineSeconds === undefined || within(activeDeadlineSeconds, MOST_SECONDS)
       ? FINE
       : [invalidValue(at('activeDeadlineSeconds'), activeDeadlineSeconds, between(MOST_SECONDS))]),
+    ...optional(at('hostname'), (spec as Checked).hostname, dnsLabel),
+    ...optional(at('subdomain'), (spec as Checked).subdomain, dnsLabel),
     ...(spec.tolerations ?? []).flatMap((one, i) =>
       tolerationCauses(one, `${at('tolerations')}[${i}]`),
     ),
@@ -70,6 +75,8 @@ export function specCauses(spec: PodSpec, field: string): Causes {
 
 /** Fields that are only looked at here. */
 interface Checked {
+  readonly hostname?: string;
+  readonly subdomain?: string;
   readonly dnsPolicy?: string;
   readonly dnsConfig?: object;
 }
@@ -77,8 +84,8 @@ interface Checked {
 /** Of a template that stands in a workload. */
 export function templateCauses({ metadata, spec }: PodTemplate, field: string): Causes {
   return [
-    ...labelCauses(`${field}.metadata.labels`, metadata?.labels),
-    ...annotationCauses(`${field}.metadata.annotations`, metadata?.annotations),
+    ...labelCauses(`${field}.labels`, metadata?.labels),
+    ...annotationCauses(`${field}.annotations`, metadata?.annotations),
     ...specCauses(spec, `${field}.spec`),
   ];
 }
@@ -101,7 +108,32 @@ export function specWarnings(spec: PodSpec, field: string): string[] {
             );
         }
     });
-  return said;
+  return [...labelWarnings(spec, field), ...said];
+}
+
+/** pkg/api/node/util.go, deprecatedNodeLabels. */
+const OLD_LABELS = new Map([
+  ['beta.kubernetes.io/arch', 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
+  ['beta.kubernetes.io/os', 'deprecated since v1.14; use "kubernetes.io/os" instead'],
+  [
+    'failure-domain.beta.kubernetes.io/region',
+    'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
+  ],
+  [
+    'failure-domain.beta.kubernetes.io/zone',
+    'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
+  ],
+  [
+    'beta.kubernetes.io/instance-type',
+    'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
+  ],
+  ['node-role.kubernetes.io/master', 'use "node-role.kubernetes.io/control-plane" instead'],
+]);
+
+function labelWarnings({ nodeSelector = {} }: PodSpec, field: string): string[] {
+  return Object.keys(nodeSelector)
+    .filter((key) => OLD_LABELS.has(key))
+    .map((key) => `${field}.nodeSelector[${key}]: ${OLD_LABELS.get(key)}`);
 }
 
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
@@ -124,9 +156,8 @@ export function portCauses(port: number | string | undefined, field: string): Ca
     : FINE;
 }
 
-interface Volume extends PodVolume {
+interface Volume extends PodVolume, Sources {
   readonly name: string;
-  readonly configMap?: ConfigMapReference;
 }
 
 function volumesOf({ volumes = [] }: PodSpec): readonly Volume[] {
@@ -141,7 +172,7 @@ function volumeCauses(volumes: readonly Volume[], field: string): Causes {
     const sources = Object.keys(volume).length - 1;
     return [
       ...(sources > 1 ? [forbiddenField(at, 'may not specify more than 1 volume type')] : FINE),
-      ...namelessCauses(volume.configMap, `${at}.configMap`),
+      ...sourceCauses(volume, at),
       ...claimedCauses(volume, at),
       ...judged(`${at}.name`, name, dnsLabel),
       ...twice(volumes, i, ({ name }) => name, `${at}.name`),
@@ -159,18 +190,6 @@ function claimedCauses({ persistentVolumeClaim, ephemeral }: Volume, field: stri
   ];
   if (spec === undefined) return [required(at)];
   return claimCauses({ spec }).map((cause) => ({ ...cause, field: `${at}.${cause.field}` }));
-}
-
-function namelessCauses(reference: ConfigMapReference | undefined, field: string): Causes {
-  return reference === undefined || reference.name ? FINE : [required(`${field}.name`)];
-}
-
-function keyCauses(reference: ConfigMapReference | undefined, field: string): Causes {
-  if (reference === undefined) return FINE;
-  return [
-    ...judged(`${field}.name`, reference.name ?? '', subdomain),
-    ...(reference.key ? FINE : [required(`${field}.key`)]),
-  ];
 }
 
 /** Whether an item has the key of one before it. */
@@ -219,13 +238,11 @@ function containerCauses(
       ...twice(ports, i, ({ name }) => name, `${field}.ports[${i}].name`),
       ...containerPortCauses(port, `${field}.ports[${i}]`),
     ]),
-    ...env.flatMap(({ name, valueFrom }, i) => [
-      ...variableCauses(name, `${field}.env[${i}].name`),
-      ...keyCauses(valueFrom?.configMapKeyRef, `${field}.env[${i}].valueFrom.configMapKeyRef`),
+    ...each(env, `${field}.env`, (one, at) => [
+      ...variableCauses(one.name, `${at}.name`),
+      ...valueFromCauses(one, `${at}.valueFrom`),
     ]),
-    ...(container.envFrom ?? []).flatMap(({ configMapRef }, i) =>
-      namelessCauses(configMapRef, `${field}.envFrom[${i}].configMapRef`),
-    ),
+    ...envFromCauses(container, `${field}.envFrom`),
     ...volumeMounts.flatMap((mount, i) => [
       ...mountCauses(mount, `${field}.volumeMounts[${i}]`, volumes),
       ...(volumeMounts.findIndex(({ mountPath }) => mountPath === mount.mountPath) === i
@@ -248,6 +265,7 @@ const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];
 function containerPortCauses(port: NonNullable<Container['ports']>[number], field: string): Causes {
   const { containerPort = 0, hostPort, protocol } = port;
   return [
+    ...optional(`${field}.name`, port.name, portName),
     ...(containerPort === 0
       ? [required(`${field}.containerPort`)]
       : portCauses(containerPort, `${field}.containerPort`)),
@@ -370,6 +388,10 @@ function probeCauses(probe: Probe | undefined, field: string, endsContainer: boo
     ...(HANDLERS.some((name) => name in probe)
       ? FINE
       : [required(field, 'must specify a handler type')]),
+    ...(['httpGet', 'tcpSocket', 'grpc'] as const).flatMap((name) =>
+      portCauses(probe[name]?.port, `${field}.${name}.port`),
+    ),
+    ...oneOf(`${field}.httpGet.scheme`, probe.httpGet?.scheme, ['HTTP', 'HTTPS']),
     ...atLeastZero(`${field}.initialDelaySeconds`, probe.initialDelaySeconds),
     ...atLeastZero(`${field}.timeoutSeconds`, probe.timeoutSeconds),
     ...atLeastZero(`${field}.periodSeconds`, probe.periodSeconds),
@@ -391,7 +413,9 @@ export function tolerationCauses(toleration: Toleration, field: string): Causes 
   const forever = "effect must be 'NoExecute' when `tolerationSeconds` is set";
   return [
     ...(key === '' ? FINE : judged(`${field}.key`, key, qualifiedName)),
-    ...(key === '' && operator !== 'Exists' ? [invalidValue(at, operator, anyKey)] : FINE),
+    ...(key === '' && operator !== 'Exists'
+      ? [invalidValue(at, toleration.operator ?? '', anyKey)]
+      : FINE),
     ...(tolerationSeconds !== undefined && effect !== 'NoExecute'
       ? [invalidValue(`${field}.effect`, effect ?? '', forever)]
       : FINE),

@@ -83,7 +83,7 @@ export function invalid(
   name: string,
   causes: readonly StatusCause[],
 ): Status {
-  const said = causes.map(({ field, message }) => `${field}: ${message}`);
+  const said = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))];
   const all = said.length === 1 ? said[0] : `[${said.join(', ')}]`;
   const message = `${kind.kind}${suffix(kind)} "${name}" is invalid: ${all}`;
   return failure(422, 'Invalid', message, { ...detailsOf(kind, name, kind.kind), causes });

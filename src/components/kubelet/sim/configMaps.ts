@@ -7,11 +7,10 @@ import { affinityError, releaseClaims, volumeFor } from './claimedVolumes';
 import { type KubeletTurn, say } from './kubeletTurn';
 
 /**
- * What pods need of ConfigMaps. The kubelet watches each one that a pod of its own names, and no other
+ * What pods need of ConfigMaps and Secrets. The kubelet watches each one that a pod of its own names, and no other
  * (pkg/kubelet/util/manager/watch_based_manager.go).
  */
 
-const PREFIX = 'configmap/';
 /** A real cluster publishes it in each namespace, and every pod mounts it: it is taken to be there. */
 const ROOT_CA = 'kube-root-ca.crt';
 /** How long a new watch is waited for, and how often the volume manager looks (reconcilerLoopSleepPeriod). */
@@ -23,7 +22,8 @@ const MOUNTS = { first: 500_000, most: 122_000_000 };
 const FAILED_SYNC: Micros = 10_000_000;
 
 interface Source {
-  readonly configMap?: ConfigMapReference;
+  readonly configMap?: ConfigMapReference | undefined;
+  readonly secret?: (ConfigMapReference & { readonly secretName?: string }) | undefined;
 }
 interface Volume extends Source {
   readonly name?: string;
@@ -43,32 +43,41 @@ function mountedBy(pod: Pod): Volume[] {
   return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((one) => one.name === name));
 }
 
-function isWatched(one: ConfigMapReference | undefined): one is ConfigMapReference {
-  return one !== undefined && one.name !== ROOT_CA;
+interface Reference extends ConfigMapReference {
+  readonly of: 'configmap' | 'secret';
 }
 
-function ofVolume(volume: Volume): ConfigMapReference[] {
-  return (volume.projected?.sources ?? [volume])
-    .map(({ configMap }) => configMap)
-    .filter(isWatched);
+function referencesIn({ configMap, secret }: Source): Reference[] {
+  if (secret) return [{ name: secret.secretName ?? '', ...secret, of: 'secret' }];
+  return configMap && configMap.name !== ROOT_CA ? [{ ...configMap, of: 'configmap' }] : [];
 }
 
-function ofEnvironment({ envFrom = [], env = [] }: Container): ConfigMapReference[] {
+function ofVolume(volume: Volume): Reference[] {
+  return (volume.projected?.sources ?? [volume]).flatMap(referencesIn);
+}
+
+function ofEnvironment({ envFrom = [], env = [] }: Container): Reference[] {
   return [
-    ...envFrom.map(({ configMapRef }) => configMapRef),
-    ...env.map(({ valueFrom }) => valueFrom?.configMapKeyRef),
-  ].filter(isWatched);
+    ...envFrom.map(({ configMapRef, secretRef }) => ({
+      configMap: configMapRef,
+      secret: secretRef,
+    })),
+    ...env.map(({ valueFrom }) => ({
+      configMap: valueFrom?.configMapKeyRef,
+      secret: valueFrom?.secretKeyRef,
+    })),
+  ].flatMap(referencesIn);
 }
 
-function namedBy(pod: Pod): ConfigMapReference[] {
+function namedBy(pod: Pod): Reference[] {
   return [...mountedBy(pod).flatMap(ofVolume), ...containersOf(pod).flatMap(ofEnvironment)];
 }
 
-function cacheName({ metadata }: Pod, { name }: ConfigMapReference): string {
-  return `${PREFIX}${metadata.namespace}/${name}`;
+function cacheName({ metadata }: Pod, { of, name }: Reference): string {
+  return `${of}/${metadata.namespace}/${name}`;
 }
 
-function cacheOf({ state }: KubeletTurn, pod: Pod, reference: ConfigMapReference) {
+function cacheOf({ state }: KubeletTurn, pod: Pod, reference: Reference) {
   return state.connection.informers[cacheName(pod, reference)];
 }
 
@@ -79,7 +88,7 @@ export function watchConfigMaps(turn: KubeletTurn, pod: Pod): void {
     if (cacheOf(turn, pod, one) === undefined)
       follow(turn, cacheName(pod, one), {
         apiVersion: 'v1',
-        resource: 'configmaps',
+        resource: `${one.of}s`,
         namespace,
         query,
       });
@@ -94,27 +103,29 @@ export function releaseConfigMaps(turn: KubeletTurn): void {
       namedBy(pod).some((one) => cacheName(pod, one) === name),
     );
   for (const name in connection.informers)
-    if (name.startsWith(PREFIX) && !isNeeded(name)) unfollow(turn, name);
+    if (/^(configmap|secret)\//.test(name) && !isNeeded(name)) unfollow(turn, name);
 }
 
-/** Why it cannot be had; '' = it can (kubelet_pods.go, makeEnvironmentVariables; pkg/volume/configmap). */
-function errorOf(turn: KubeletTurn, pod: Pod, reference: ConfigMapReference): string {
-  const { name, optional, key, items = [] } = reference;
+/** Why it cannot be had; '' = it can (kubelet_pods.go, makeEnvironmentVariables; pkg/volume/configmap, secret). */
+function errorOf(turn: KubeletTurn, pod: Pod, reference: Reference): string {
+  const { of, name, optional, key, items = [] } = reference;
   const cache = cacheOf(turn, pod, reference);
-  if (!cache?.hasSynced)
-    return 'failed to sync configmap cache: timed out waiting for the condition';
+  if (!cache?.hasSynced) return `failed to sync ${of} cache: timed out waiting for the condition`;
   if (optional) return '';
   const id = `${pod.metadata.namespace}/${name}`;
   const found = cache.objects.get(id) as
     | { readonly data?: object; readonly binaryData?: object }
     | undefined;
-  if (found === undefined) return `configmap "${name}" not found`;
+  if (found === undefined) return `${of} "${name}" not found`;
   if (key !== undefined && !Object.hasOwn({ ...found.data }, key))
-    return `couldn't find key ${key} in ConfigMap ${id}`;
+    return `couldn't find key ${key} in ${of === 'secret' ? 'Secret' : 'ConfigMap'} ${id}`;
   const lost = items.find(
     (item) => !Object.hasOwn({ ...found.data, ...found.binaryData }, item.key),
   );
-  return lost === undefined ? '' : `configmap references non-existent config key: ${lost.key}`;
+  if (lost === undefined) return '';
+  return of === 'secret'
+    ? `references non-existent secret key: ${lost.key}`
+    : `configmap references non-existent config key: ${lost.key}`;
 }
 
 /** Why a container's variables cannot be made; undefined = they can. */
