@@ -9,7 +9,6 @@ import { withActions } from '../scenario/savedFile';
 import { loadInput } from './input';
 import type { Io } from './io';
 import { followClock } from './serve/pace';
-import { MODELLED } from './serve/remarks';
 import { kubeconfigOf, openSession, type Session } from './serve/session';
 
 /** `npm run serve -- [FILE|ID]`: a real kubectl talks to the simulated cluster, and the page follows it. */
@@ -74,7 +73,9 @@ export async function serve(args: readonly string[], io: Io): Promise<number> {
     return 2;
   }
   io.out(`export KUBECONFIG=${config}\n\n${pageLine(session)}\n`);
-  io.out(`No program really runs in a container, and the only kinds are ${MODELLED}.\n`);
+  io.out(
+    'No program really runs in a container; kubectl is warned of what else is not modelled.\n',
+  );
   io.out('Ctrl+C ends it and saves what was done.\n');
   await new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());

@@ -9,7 +9,7 @@ import type { Deed } from './verb';
  * document's doubts and the object's card. No simulation reads it. Whoever models one of them removes its line.
  */
 interface Gap {
-  /** Kind and field, as `Pod.spec.volumes.0.secret.secretName`; a template counts as a Pod. */
+  /** Kind and field, as `Pod.spec.containers.0.image`; a template counts as a Pod. */
   readonly at: RegExp;
   /** Values with which nobody is misled. `holder` = the container that has the field, or else the `spec`. */
   readonly unless?: (value: string, kube: KubeSpec | null, holder: unknown) => boolean;
@@ -22,7 +22,69 @@ const IMAGE = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
 /** Up to some 16Mi; also `128m` and `128`, where the unit is a slip. */
 const TINY = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
+/** Kinds that are stored, judged and printed, and no more; with what one would expect of them, in English and Korean. */
+const IDLE = {
+  /** A real cluster, too, needs an add-on for them. */
+  withoutEffect: {
+    Ingress: [
+      'a real ingress controller routes requests by it',
+      '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
+    ],
+    IngressClass: [
+      'the controller that it names does not run here',
+      '여기에 적힌 컨트롤러는 이곳에서 돌지 않아요',
+    ],
+    NetworkPolicy: [
+      'a real network plugin filters traffic by it',
+      '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
+    ],
+    CustomResourceDefinition: [
+      'its objects can be stored too, but no operator acts on them',
+      '이 종류의 오브젝트도 저장되지만 그에 따라 움직이는 오퍼레이터는 없어요',
+    ],
+  },
+  withoutController: {
+    StatefulSet: [
+      'a real one makes numbered pods and their claims',
+      '실제로는 번호가 붙은 파드와 그 클레임을 만들어요',
+    ],
+    ReplicationController: [
+      'a real one makes pods, as a ReplicaSet does here',
+      '실제로는 여기의 ReplicaSet처럼 파드를 만들어요',
+    ],
+    Job: [
+      'a real one runs pods until enough have succeeded',
+      '실제로는 필요한 만큼 성공할 때까지 파드를 실행해요',
+    ],
+    CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
+    HorizontalPodAutoscaler: [
+      'a real one changes the number of replicas with the load',
+      '실제로는 부하에 따라 레플리카 수를 바꿔요',
+    ],
+  },
+} as const;
+export type Idleness = keyof typeof IDLE;
+
+export function idlenessOf(kind: string): Idleness | null {
+  if (Object.hasOwn(IDLE.withoutEffect, kind)) return 'withoutEffect';
+  return Object.hasOwn(IDLE.withoutController, kind) ? 'withoutController' : null;
+}
+
+function idle(which: Idleness, en: string, ko: string): Gap[] {
+  return Object.entries(IDLE[which]).map(([kind, real]) => ({
+    at: new RegExp(`^${kind}\\.kind$`),
+    en: () => [`This ${kind} is stored, ${en}`, real[0]],
+    ko: () => [`이 ${kind} 오브젝트는 저장되지만 ${ko}`, real[1]],
+  }));
+}
+
 const GAPS: readonly Gap[] = [
+  ...idle('withoutEffect', 'without effect', '아무 효과가 없어요'),
+  ...idle(
+    'withoutController',
+    'but its controller is not modelled yet',
+    '그 컨트롤러는 아직 모델에 없어요',
+  ),
   {
     at: /^StorageClass\.provisioner$/,
     unless: (name) => name === 'kubernetes.io/no-provisioner',
@@ -71,14 +133,14 @@ const GAPS: readonly Gap[] = [
     ],
   },
   {
-    at: /^Pod\.spec\.(.*\.secret(Ref|KeyRef)?|imagePullSecrets\.\d+)\.(name|secretName)$/,
-    en: (name) => [
-      `Secrets are not modelled yet, so "${name}" is taken to exist`,
-      'a real pod that needs it does not start without it',
+    at: /^CustomResourceDefinition\..*\.(x-kubernetes-validations|allOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
+    en: () => [
+      'CEL rules, combined schemas and conversion webhooks of a definition are not modelled, so they refuse and change nothing',
+      'types, required, enum, bounds, patterns and defaults do hold',
     ],
-    ko: (name) => [
-      `Secret은 아직 모델에 없어서 "${name}"도 있는 것으로 쳐요`,
-      '이것이 필요한 실제 파드는 이것 없이 시작하지 못해요',
+    ko: () => [
+      '정의의 CEL 규칙, 조합 스키마, 변환 웹훅은 모델에 없어서 아무것도 거절하거나 바꾸지 않아요',
+      '타입, required, enum, 범위, 패턴, 기본값은 적용돼요',
     ],
   },
   {
@@ -281,7 +343,9 @@ export function unmodelledOf(
 ): Refused[] {
   return once(
     [...leavesOf(object, [])].flatMap(([path, value]) => {
-      const field = [object.kind, ...path].join('.').replace(/^\w+\.spec\.template\b/, 'Pod');
+      const field = [object.kind, ...path]
+        .join('.')
+        .replace(/^(Deployment|ReplicaSet|DaemonSet)\.spec\.template\b/, 'Pod');
       const list = path.findIndex((key) => key === 'containers' || key === 'initContainers');
       const holder = valueAt(
         object,

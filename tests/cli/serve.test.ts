@@ -197,14 +197,14 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
 
   test('is told by Orrery itself what is not modelled', async () => {
     const session = await opening();
-    const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'j' } };
-    writeFileSync(join(folder, 'job.json'), JSON.stringify(job));
+    const driver = { apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name: 'j' } };
+    writeFileSync(join(folder, 'driver.json'), JSON.stringify(driver));
     for (const [command, words] of [
       ['run x --image ngnix', /^Warning: Orrery: .*"ngnix" is taken to exist/],
       ['describe service kubernetes', /^Warning: Orrery: EndpointSlices/],
       ['logs x', /Orrery: the resource "pods.log" is not modelled yet/],
-      ['create secret generic s', /Orrery: the resource "secrets" is not modelled yet/],
-      ['apply -f job.json', /not modelled yet.*no matches for kind "Job"/s],
+      ['create job j --image busybox', /Orrery: This Job is stored, but its controller is not/],
+      ['apply -f driver.json', /not modelled yet.*no matches for kind "CSIDriver"/s],
     ] as const)
       expect((await run(session, ...command.split(' '))).stderr).toMatch(words);
     for (const path of [`${PODS}/nobody`, '/api/v1/nonsense'])

@@ -1,4 +1,3 @@
-import { KINDS } from '../../components/apiserver/kinds';
 import { infoOf } from '../../components/apiserver/sim/requestInfo';
 import type { RequestInfo } from '../../components/apiserver/types';
 import type { KubeSpec } from '../../components/spec';
@@ -18,6 +17,9 @@ export function remarked(
   const info = infoOf(request);
   const { code, body } = answer;
   if (code === 404) return unserved(info, answer);
+  // So kubectl looks for a kind that it does not find; `get` would ask for pages.
+  if (info.verb === 'list' && request.path.endsWith('/customresourcedefinitions'))
+    return warning(answer, `A few built-in kinds are not modelled yet; ${LISTED}`);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return answer;
   const gaps = unmodelledOf(body as KubeObject, kube); // a write is answered with its object
   return warning(answer, ...gaps.map(({ message, remedy }) => `${message}; ${remedy}`));
@@ -34,30 +36,19 @@ function warning(answer: ApiResponse, ...texts: readonly string[]): ApiResponse 
 const REAL = [
   /^\/pods\/(log|exec|attach|portforward|ephemeralcontainers|resize)$/,
   /^\/(pods|nodes|services)\/proxy/,
-  /^\/(componentstatuses|endpoints|limitranges|podtemplates|replicationcontrollers|resourcequotas|secrets|serviceaccounts)\//,
-  /^apps\/(controllerrevisions|daemonsets|statefulsets)\//,
-  /^(autoscaling|batch|[\w.]+\.k8s\.io)\//,
+  /^\/(componentstatuses|podtemplates)\//,
+  /^(certificates|events|resource|storage)\.k8s\.io\//,
+  /^networking\.k8s\.io\/(ipaddresses|servicecidrs)\//,
 ];
-export const MODELLED = KINDS.map(({ kind }) => kind).join(', ');
+const LISTED = 'kubectl api-resources lists the kinds that are';
 
 function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   const { path, group, resource, subresource, verb } = info;
-  // Of a kind that it does not find, kubectl asks these two. If either fails, it blames validation and advises to
-  // turn that off; if both are empty, it names the kind.
+  // Of a kind that it does not find, kubectl asks here. If that fails, it blames validation and advises to turn that
+  // off; if it is empty, it names the kind.
   if (path === '/openapi/v2') return { ...answer, code: 200, body: '' };
-  if (resource === 'customresourcedefinitions' && verb === 'list') {
-    const body = {
-      apiVersion: `${group}/v1`,
-      kind: 'CustomResourceDefinitionList',
-      metadata: { resourceVersion: '' },
-      items: [],
-    };
-    return warning(
-      { ...answer, code: 200, body },
-      `Kinds other than ${MODELLED} are not modelled yet, nor are CRDs`,
-    );
-  }
-  const isServed = subresource === '' && KINDS.some((one) => one.resource === resource);
+  // Then it is only the object that is missing.
+  const isServed = (answer.body as Status | null)?.details?.name !== undefined;
   if (
     resource === '' ||
     isServed ||
@@ -65,11 +56,7 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   )
     return answer;
   const what = subresource === '' ? resource : `${resource}/${subresource}`;
-  const why = group.endsWith('authorization.k8s.io')
-    ? 'everybody may do everything'
-    : resource === 'pods'
-      ? 'no program really runs in a container'
-      : `there are ${MODELLED}`;
+  const why = resource === 'pods' ? 'no program really runs in a container' : LISTED;
   // `describe` and `drain` read other kinds on the side, and go on only if these are not found.
   const isRead = subresource === '' && ['get', 'list', 'watch'].includes(verb);
   const [code, reason] = isRead ? [404, 'NotFound'] : [501, 'NotImplemented'];

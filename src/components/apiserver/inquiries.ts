@@ -10,6 +10,7 @@ import { labelOfRequest } from '../kubeTalk';
 import { lastNoted } from '../noted';
 import { type Change, changesOf, decisionOf } from './apiChanges';
 import { KINDS } from './kinds';
+import { type Definition, definedBy, definitionKind } from './kinds/definitionKind';
 import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
 import { decode } from './sim/etcd';
@@ -62,9 +63,11 @@ export const answers = {
 function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAnswer | null {
   const { world, at, history } = moment;
   const { kube } = history.watched.cluster;
-  const kind = kindOfId(id);
+  const [, group, resource, place] = /^custom\/([^/]+)\/([^/]+)\/(.*)$/.exec(id) ?? [];
+  const kind = place === undefined ? kindOfId(id) : customKindIn(world, `${resource}.${group}`);
+  const plain = place === undefined ? id : `${resource}/${place}`;
   if (kube === null || kind === null) return null;
-  const object = storedIn(world, kind, id);
+  const object = storedIn(world, kind, plain);
   const since = agesAt({ now: at, state: kube });
   const columns = object === null ? [] : kind.columns.filter(({ name }) => name !== 'Name');
   return {
@@ -72,10 +75,11 @@ function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAn
     object,
     facts: columns.map(({ name, cell }) => ({
       name,
-      value: String(cell(object as KubeObject, since)), // without it there are no columns
+      value: String(cell(object as KubeObject, since) ?? ''), // without it there are no columns
     })),
-    conditions: conditionsOf(object),
-    events: eventsAbout(moment, kind, id, kube.epoch),
+    // The status of a custom object may have any shape.
+    conditions: kind.custom ? [] : conditionsOf(object),
+    events: eventsAbout(moment, kind, plain, kube.epoch),
   };
 }
 
@@ -110,6 +114,11 @@ function lastAnswers({ history, step }: Moment, { id }: { readonly id: string })
 interface Replied extends Pick<ApiRequest, 'method' | 'path'> {
   readonly request: string;
   readonly code: number;
+}
+
+function customKindIn(world: ClusterWorld, name: string): Kind | null {
+  const definition = storedIn(world, definitionKind, `crd/${name}`) as Definition | null;
+  return definedBy(definition ?? undefined)[0] ?? null;
 }
 
 function kindOfId(id: string): Kind | null {

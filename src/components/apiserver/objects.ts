@@ -18,6 +18,8 @@ import type { ClusterWorld } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { keysAt, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
 import { requestsOf } from '../scheduler/sim/podRequests';
+import { type Idleness, idlenessOf } from '../unmodelled';
+import { kindOfKey } from './kinds';
 import { podStatusOf } from './kinds/podColumns';
 import { decode, REGISTRY } from './sim/etcd';
 
@@ -98,7 +100,7 @@ export interface ListedView {
   readonly kind: 'listed';
   /** `persistentvolumeclaim/default/data`. */
   readonly id: string;
-  readonly type: Listed['kind'];
+  readonly type: Listed['kind'] | Idleness;
   readonly name: string;
   /** '' = it lies in none. */
   readonly namespace: string;
@@ -110,20 +112,40 @@ export interface ListedView {
 
 export type ObjectView = PodView | WorkloadView | NodeView | ListedView;
 
-const views = new WeakMap<KubeObject, ObjectView>();
+const views = new WeakMap<KubeObject, ObjectView | null>();
 
 export function* viewObjects(world: ClusterWorld): Iterable<readonly [string, ObjectView]> {
-  for (const object of storedObjects(newestStore(membersIn(world)))) {
-    const view = views.get(object) ?? viewOf(object);
-    if (view === null) continue;
-    views.set(object, view);
-    yield [view.id, view];
+  for (const stored of entriesOf(newestStore(membersIn(world)))) {
+    const object = decode(stored);
+    let view = views.get(object);
+    if (view === undefined) {
+      view =
+        kindOfKey(stored.key) === null
+          ? viewIdle(object, 'withoutEffect', stored.key.replace(REGISTRY, 'custom/'))
+          : viewOf(object);
+      views.set(object, view);
+    }
+    if (view !== null) yield [view.id, view];
   }
 }
 
-/** Everything under `/registry/`, in the order of its keys. */
+/** In the order of their keys; no custom ones, whose kinds may have any name. */
 export function storedObjects(store: Mvcc | null): KubeObject[] {
-  return store === null ? [] : keysAt(store, prefixInterval(REGISTRY), store.revision).map(decode);
+  return entriesOf(store)
+    .filter(({ key }) => kindOfKey(key) !== null)
+    .map(decode);
+}
+
+function entriesOf(store: Mvcc | null) {
+  return store === null ? [] : keysAt(store, prefixInterval(REGISTRY), store.revision);
+}
+
+function viewIdle(
+  { kind, metadata: { name, namespace = '' } }: KubeObject,
+  type: Idleness,
+  id: string,
+): ListedView {
+  return { kind: 'listed', id, type, name, namespace, gist: kind, isInTheWay: false };
 }
 
 function viewOf(object: KubeObject): ObjectView | null {
@@ -141,6 +163,9 @@ function viewOf(object: KubeObject): ObjectView | null {
 }
 
 function viewListed(object: Listed): ListedView | null {
+  const idleness = idlenessOf(object.kind);
+  if (idleness !== null)
+    return viewIdle(object, idleness, `${object.kind.toLowerCase()}/${keyOf(object)}`);
   const found = gistOf(object);
   if (found === null) return null;
   const {

@@ -81,7 +81,7 @@ function pathOfField(field: string): Field {
 
 function remedyOf(message: string): string {
   if (/no matches for kind/.test(message))
-    return 'leave it out: kinds that this API server does not know are not modelled';
+    return 'leave it out, or apply it in the timeline, later than its CustomResourceDefinition';
   return /unknown field/.test(message)
     ? 'correct the name, or leave it out'
     : 'correct it; the other objects are there all the same';

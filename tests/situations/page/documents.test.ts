@@ -251,7 +251,7 @@ timeline:
     'objects.0.metadata.labels.pod-security.kubernetes.io/warn',
     'objects.1.spec.selector.a',
     'objects.2.provisioner',
-    ...['serviceAccountName', 'volumes.1.secret.secretName', 'containers.3.image'].map(
+    ...['serviceAccountName', 'containers.3.image'].map(
       (field) => `timeline.0.objects.0.spec.template.spec.${field}`,
     ),
   ]);

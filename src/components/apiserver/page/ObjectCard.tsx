@@ -20,6 +20,9 @@ const SHORT: Readonly<Record<string, string>> = {
   persistentvolume: 'pv',
   persistentvolumeclaim: 'pvc',
   poddisruptionbudget: 'pdb',
+  customresourcedefinition: 'crd',
+  horizontalpodautoscaler: 'hpa',
+  replicationcontroller: 'rc',
 };
 /** Columns that name another object, with its kind. */
 const NAMING: Readonly<Record<string, string>> = {
@@ -42,13 +45,13 @@ export default function ObjectCard({ id }: { id: string }) {
     <article data-entity={id}>
       <CardHead
         glyph={null}
-        name={id.replace(/^\w+/, (kind) => SHORT[kind] ?? kind)}
+        name={id.replace(/^custom\/[^/]+\//, '').replace(/^\w+/, (kind) => SHORT[kind] ?? kind)}
         sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
       />
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
-      {object?.kind === 'Pod' && <Containers pod={object as Pod} words={words} />}
+      {isPod(object) && <Containers pod={object} words={words} />}
       {conditions.length > 0 && (
         <section>
           <h3>{words.conditions}</h3>
@@ -79,6 +82,10 @@ export default function ObjectCard({ id }: { id: string }) {
   );
 }
 
+function isPod(object: KubeObject | null): object is Pod {
+  return object?.kind === 'Pod' && object.apiVersion === 'v1';
+}
+
 /** Each of them is there only where it has something to tell. */
 function Whys(props: { id: string; object: KubeObject | null; words: ObjectTexts }) {
   const { id, object, words } = props;
@@ -90,11 +97,11 @@ function Whys(props: { id: string; object: KubeObject | null; words: ObjectTexts
       </section>
     );
   const isGoing = object?.metadata.deletionTimestamp !== undefined;
-  const node = object?.kind === 'Pod' ? ((object as Pod).spec.nodeName ?? '') : '';
+  const node = isPod(object) ? (object.spec.nodeName ?? '') : '';
   return (
     <>
       <Why selection={`ended/${id}`} title={isGoing ? words.whyEnds : words.whyGone} />
-      {object?.kind === 'Pod' && (
+      {isPod(object) && (
         <>
           <Why selection={`ready/${id}`} title={words.whyNotReady} />
           <Why selection={id} title={node === '' ? words.whyNoNode : words.whyNode(node)} />
@@ -137,13 +144,11 @@ function Facts({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) 
     .map((fact) =>
       fact.name in NAMING ? { ...fact, to: `${NAMING[fact.name]}/${fact.value}` } : fact,
     );
-  const claims = (object?.kind === 'Pod' ? claimsOf(object as Pod) : []).map(
-    ({ volume, name, key }) => ({
-      name: `Volume ${volume}`,
-      value: name,
-      to: `persistentvolumeclaim/${key}`,
-    }),
-  );
+  const claims = (isPod(object) ? claimsOf(object) : []).map(({ volume, name, key }) => ({
+    name: `Volume ${volume}`,
+    value: name,
+    to: `persistentvolumeclaim/${key}`,
+  }));
   const controlledBy =
     owner === undefined
       ? []

@@ -12,21 +12,16 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
   ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
-  CustomResourceDefinition: 'crds?|customresourcedefinitions?',
   DaemonSet: 'ds|daemonsets?',
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
-  Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
   ResourceQuota: 'quota|resourcequotas?',
-  Secret: 'secrets?',
   StatefulSet: 'sts|statefulsets?',
 };
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
-  'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
-  'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
   EndpointSlice: /^Endpoints: /m,
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
   // Its pods are listed with others.
