@@ -43,10 +43,7 @@ const REAL = [
 const LISTED = 'kubectl api-resources lists the kinds that are';
 
 function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
-  const { path, group, resource, subresource, verb } = info;
-  // Of a kind that it does not find, kubectl asks here. If that fails, it blames validation and advises to turn that
-  // off; if it is empty, it names the kind.
-  if (path === '/openapi/v2') return { ...answer, code: 200, body: '' };
+  const { group, resource, subresource, verb } = info;
   // Then it is only the object that is missing.
   const isServed = (answer.body as Status | null)?.details?.name !== undefined;
   if (

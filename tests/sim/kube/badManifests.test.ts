@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { KINDS } from '../../../src/components/apiserver/kinds';
@@ -88,6 +89,10 @@ Pod:
     initContainerStatuses: [{name: i, state: {running: {}}}]}
 `);
 
+const MORE: typeof RICH = parse(readFileSync('tests/sim/kube/richKinds.yaml', 'utf8'));
+/** Of those every so many damages are tried each day. */
+const STRIDE = process.env.ORRERY_FULL === '1' ? 1 : 16;
+
 /** The value with each of its fields in turn removed, null, and empty. */
 function* damaged(value: unknown): Generator<[string, unknown]> {
   if (typeof value !== 'object' || value === null) return;
@@ -106,10 +111,13 @@ const empty = new KubeCluster({ cluster: { nodes: 2, etcd: { members: 1 } }, rea
 const watched = { cluster: empty.spec, parts: partsFor(empty.spec), cuts: [] };
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
 
-test.each(KINDS)(
+test.each(KINDS.filter(({ isQuestion }) => !isQuestion))(
   'no damaged $kind makes anybody throw, new or as a change',
   (kind) => {
-    const rich = { metadata: { name: 'x' }, ...(RICH[kind.kind] ?? expect.fail('no manifest')) };
+    const rich = {
+      metadata: { name: 'x' },
+      ...(RICH[kind.kind] ?? MORE[kind.kind] ?? expect.fail('no manifest')),
+    };
     const all = pathOf(kind, kind.isNamespaced ? { namespace: 'default' } : {});
     const holding = empty.fork();
     holding.create(all, rich);
@@ -121,7 +129,7 @@ test.each(KINDS)(
       expect(cluster.ask('GET', all, undefined, TABLE).code).toBe(200);
       observe(cluster.world, cluster.world.at, () => undefined, watched);
       cluster.for(kind.kind === 'Pod' ? 4 : 0.2);
-      cluster.ask('DELETE', `${all}/x`);
+      cluster.ask('DELETE', `${all}/${rich.metadata.name}`);
       cluster.for(0.1);
     }
 
@@ -132,9 +140,15 @@ test.each(KINDS)(
       const read = canonicalJson(decodeAs(kind.kind, body));
       if (seen.has(read) && !how.startsWith('metadata')) continue;
       seen.add(read);
+      if (kind.kind in MORE && seen.size % STRIDE !== 0) continue;
       try {
         live(empty.fork(), 'POST', all, body);
-        live(holding.fork(), 'PUT', `${all}/x${how.startsWith('status') ? '/status' : ''}`, body);
+        live(
+          holding.fork(),
+          'PUT',
+          `${all}/${rich.metadata.name}${how.startsWith('status') ? '/status' : ''}`,
+          body,
+        );
       } catch (error) {
         thrown.push(`${how}: ${error}`);
       }

@@ -173,3 +173,98 @@ CustomResourceDefinition:
                   mode: { type: string, enum: [a, b] }
                   size: { type: integer, default: 1, minimum: 1, maximum: 9 }
                   tags: { type: array, minItems: 1, items: { type: string, pattern: "^[a-z]+$" } }
+LimitRange:
+  {
+    spec:
+      {
+        limits:
+          [
+            {
+              type: Container,
+              max: { cpu: 2 },
+              min: { cpu: 1m },
+              default: { cpu: 1 },
+              maxLimitRequestRatio: { cpu: 2 },
+            },
+          ],
+      },
+  }
+ResourceQuota:
+  spec:
+    {
+      hard: { pods: 1 },
+      scopes: [Terminating],
+      scopeSelector:
+        { matchExpressions: [{ scopeName: PriorityClass, operator: In, values: [a] }] },
+    }
+  status: { hard: { pods: 1 }, used: { pods: 1 } }
+Role: { rules: [{ apiGroups: [apps], resources: [deployments], resourceNames: [a], verbs: [get] }] }
+ClusterRole:
+  {
+    rules: [{ nonResourceURLs: [/a], verbs: [get] }],
+    aggregationRule: { clusterRoleSelectors: [{ matchLabels: { a: b } }] },
+  }
+RoleBinding:
+  &binding {
+    roleRef: { kind: ClusterRole, name: view },
+    subjects: [{ kind: ServiceAccount, name: a, namespace: a }],
+  }
+ClusterRoleBinding: *binding
+APIService:
+  metadata: { name: v1.a.io }
+  spec:
+    {
+      group: a.io,
+      version: v1,
+      groupPriorityMinimum: 1,
+      versionPriority: 1,
+      service: &service { name: a, namespace: a },
+    }
+MutatingWebhookConfiguration: &webhooks
+  webhooks:
+    - name: a.b.io
+      admissionReviewVersions: [v1]
+      sideEffects: None
+      clientConfig: { service: *service }
+      rules:
+        &rules [
+          { apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments] },
+        ]
+ValidatingWebhookConfiguration: *webhooks
+ValidatingAdmissionPolicy:
+  {
+    spec:
+      {
+        matchConstraints: { resourceRules: *rules },
+        validations: [{ expression: "true", message: a }],
+      },
+  }
+ValidatingAdmissionPolicyBinding:
+  {
+    spec:
+      {
+        policyName: a,
+        validationActions: [Deny],
+        paramRef: { name: a, parameterNotFoundAction: Deny },
+      },
+  }
+FlowSchema:
+  spec:
+    priorityLevelConfiguration: { name: catch-all }
+    distinguisherMethod: { type: ByUser }
+    rules:
+      [
+        {
+          subjects: [{ kind: User, user: { name: a } }],
+          nonResourceRules: [{ verbs: [get], nonResourceURLs: [/a] }],
+        },
+      ]
+PriorityLevelConfiguration:
+  {
+    spec:
+      {
+        type: Limited,
+        limited:
+          { nominalConcurrencyShares: 1, limitResponse: { type: Queue, queuing: { queues: 8 } } },
+      },
+  }

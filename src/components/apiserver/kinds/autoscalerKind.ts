@@ -183,7 +183,8 @@ export const firstAutoscalerKind: Kind = {
   },
   shown: (object) => {
     const { metrics, behavior, ...spec } = (object as Autoscaler).spec;
-    const { currentReplicas = 0, desiredReplicas = 0 } = (object as Autoscaler).status;
+    const { currentReplicas = 0, desiredReplicas = 0 } =
+      (object as Partial<Autoscaler>).status ?? {};
     const share = metrics.map(shareIn).find(Boolean);
     return {
       ...object,

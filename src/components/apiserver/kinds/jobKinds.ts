@@ -1,3 +1,4 @@
+import { canonicalJson, isSameJson } from '../../../kernel/json';
 import { readSchedule } from '../../../kube/cron';
 import { selects } from '../../../kube/labelSelectors';
 import { ageOf, sinceStart } from '../../../kube/time';
@@ -355,7 +356,9 @@ function changeCauses(spec: JobSpec, { spec: old, status }: Job): Causes {
         )
       : unchanged('spec.completions', completions, old.completions)),
     ...unchanged('spec.selector', spec.selector, old.selector),
-    ...unchanged('spec.template', fixed(spec.template), fixed(old.template)),
+    ...(isSameJson(fixed(spec.template), fixed(old.template))
+      ? FINE
+      : [invalidValue('spec.template', inGo(spec.template), 'field is immutable')]),
     ...FIXED.flatMap((name) => unchanged(`spec.${name}`, spec[name], old[name])),
   ];
 }
@@ -364,6 +367,54 @@ function unplaced({ spec }: PodTemplate): PodTemplate {
   const { nodeSelector, tolerations, schedulingGates, ...rest } = spec;
   const { nodeAffinity, ...affinity } = spec.affinity ?? {};
   return { spec: { ...rest, affinity } };
+}
+
+/**
+ * The server prints a template as it holds it (pkg/apis/core/types.go): fields in their order, each with its zero
+ * value unless that is null. By the field that holds them; of other structs only what is given is shown here.
+ */
+const CONTAINER = `Name="" Image="" Command Args WorkingDir="" Ports EnvFrom Env Resources ResizePolicy RestartPolicy
+  RestartPolicyRules VolumeMounts VolumeDevices LivenessProbe ReadinessProbe StartupProbe Lifecycle TerminationMessagePath
+  TerminationMessagePolicy ImagePullPolicy SecurityContext Stdin=false StdinOnce=false TTY=false`;
+const STRUCTS: Readonly<Record<string, string>> = {
+  Spec: `Volumes InitContainers Containers EphemeralContainers RestartPolicy TerminationGracePeriodSeconds
+    ActiveDeadlineSeconds DNSPolicy NodeSelector ServiceAccountName="" AutomountServiceAccountToken NodeName=""
+    SecurityContext ImagePullSecrets Hostname="" Subdomain="" SetHostnameAsFQDN Affinity SchedulerName Tolerations
+    HostAliases PriorityClassName="" Priority PreemptionPolicy DNSConfig ReadinessGates RuntimeClassName Overhead
+    EnableServiceLinks TopologySpreadConstraints OS SchedulingGates ResourceClaims Resources HostnameOverride`,
+  'Spec.SecurityContext': `HostNetwork=false HostPID=false HostIPC=false ShareProcessNamespace HostUsers SELinuxOptions
+    WindowsOptions RunAsUser RunAsGroup RunAsNonRoot SupplementalGroups SupplementalGroupsPolicy FSGroup
+    FSGroupChangePolicy Sysctls SeccompProfile AppArmorProfile SELinuxChangePolicy`,
+  Containers: CONTAINER,
+  InitContainers: CONTAINER,
+  Resources: 'Limits Requests Claims',
+  Env: 'Name Value="" ValueFrom',
+  Ports: 'Name="" HostPort=0 ContainerPort Protocol HostIP=""',
+};
+
+function inGo({ metadata = {}, spec }: PodTemplate): object {
+  // The host's namespaces belong to the security context there.
+  const securityContext = {
+    ...spec,
+    ...(spec as { readonly securityContext?: object }).securityContext,
+  };
+  return {
+    ...JSON.parse(canonicalJson(metadata)),
+    Spec: struct({ ...spec, securityContext }, 'Spec'),
+  };
+}
+
+function struct(value: unknown, name: string, within = ''): unknown {
+  const fields = STRUCTS[`${within}.${name}`] ?? STRUCTS[name];
+  if (fields === undefined || !value) return value;
+  if (Array.isArray(value)) return value.map((one) => struct(one, name));
+  const given = new Map(Object.entries(value).map(([key, one]) => [key.toLowerCase(), one]));
+  return Object.fromEntries(
+    fields.split(/\s+/).map((text) => {
+      const [field = '', zero = 'null'] = text.split('=');
+      return [field, struct(given.get(field.toLowerCase()), field, name) ?? JSON.parse(zero)];
+    }),
+  );
 }
 
 interface CronJob extends KubeObject {

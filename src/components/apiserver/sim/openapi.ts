@@ -19,6 +19,9 @@ interface Document {
 
 /** The answer to a path under `/openapi/v3`; null = nothing is served there. */
 export function describeObjects(kinds: readonly Kind[], path: string): Reply | null {
+  // Of a kind that it does not find, kubectl asks the older document. If that fails, it blames validation and advises
+  // to turn that off; if it is empty, it names the kind.
+  if (path === '/openapi/v2') return { code: 200, body: '' };
   const served = [...new Set(kinds.map(({ apiVersion }) => apiVersion))];
   if (path === '/openapi/v3') {
     const paths = served.map((apiVersion) => {

@@ -284,6 +284,14 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
   const kind = kindAt(apiVersion, info.resource) ?? customKindAt(turn, info, flight.request);
   const { subresource, verb, namespace, name } = info;
+  // Nobody can write them; reading them is not modelled.
+  if (
+    apiVersion === 'v1' &&
+    info.resource === 'componentstatuses' &&
+    verb !== 'get' &&
+    verb !== 'list'
+  )
+    return refuse(NO_METHOD);
   const isServed =
     kind !== null &&
     (subresource === '' || kind.subresources.some((one) => one === subresource)) &&

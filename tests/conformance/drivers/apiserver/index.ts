@@ -181,4 +181,11 @@ function missingIn({ body }: Asked): string {
   return isOther ? '' : kind;
 }
 /** Bodies that are no stored objects. */
-const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale', 'TokenRequest']);
+const OTHERS = new Set([
+  'Binding',
+  'ComponentStatus',
+  'DeleteOptions',
+  'Eviction',
+  'Scale',
+  'TokenRequest',
+]);

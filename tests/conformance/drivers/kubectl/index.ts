@@ -7,7 +7,7 @@ import { Conversation, type Said, type Step } from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
-/** Kinds that are not served yet, by what one types for them. */
+/** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
   ControllerRevision: 'controllerrevisions?',
@@ -24,6 +24,7 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
 const PARTS: Readonly<Record<string, RegExp>> = {
   EndpointSlice: /^Endpoints: /m,
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
+  'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
@@ -51,6 +52,8 @@ function missingIn({
   stdin = '',
   meanwhile = [],
 }: Step) {
+  // What is refused needs no controller.
+  if (stdout === '' && / is invalid: /.test(stderr)) return '';
   const written = [...Object.values(files), stdin].join('\n');
   for (const [, kind = ''] of written.matchAll(/(?<![\w.])"?kind"?: ?"?([A-Z]\w+)/g))
     if (kind in OTHER_KINDS) return kind;
