@@ -21,7 +21,7 @@ import { requestsOf } from '../scheduler/sim/podRequests';
 import { type Idleness, idlenessOf } from '../unmodelled';
 import { kindOfKey } from './kinds';
 import { podStatusOf } from './kinds/podColumns';
-import { decode, REGISTRY } from './sim/etcd';
+import { decode, MASTER_LEASES, REGISTRY } from './sim/etcd';
 
 /**
  * Objects as a bystander sees them: as they stand in etcd, at the member that has applied most. Nobody in the cluster
@@ -137,7 +137,11 @@ export function storedObjects(store: Mvcc | null): KubeObject[] {
 }
 
 function entriesOf(store: Mvcc | null) {
-  return store === null ? [] : keysAt(store, prefixInterval(REGISTRY), store.revision);
+  return store === null
+    ? []
+    : keysAt(store, prefixInterval(REGISTRY), store.revision).filter(
+        ({ key }) => !key.startsWith(MASTER_LEASES),
+      );
 }
 
 function viewIdle(

@@ -8,18 +8,14 @@ until: 1m
 ---
 # A document of nothing but a comment, as templates leave them.
 ---
-{
-  apiVersion: v1,
-  kind: Namespace,
-  metadata: { name: edge, labels: { pod-security.kubernetes.io/enforce: privileged } },
-}
+apiVersion: v1
+kind: Namespace
+metadata: { name: edge, labels: { pod-security.kubernetes.io/enforce: privileged } }
 ---
-{
-  apiVersion: v1,
-  kind: ServiceAccount,
-  metadata: { name: edge, namespace: edge },
-  automountServiceAccountToken: true,
-}
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: edge, namespace: edge }
+automountServiceAccountToken: true
 ---
 # KYAML
 {
@@ -35,12 +31,10 @@ until: 1m
     },
 }
 ---
-{
-  apiVersion: v1,
-  kind: ConfigMap,
-  metadata: { name: scripts, creationTimestamp: null },
-  data: null,
-}
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: scripts, creationTimestamp: null }
+data: null
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -66,11 +60,9 @@ spec:
           securityContext:
             { capabilities: { drop: [all], add: [NET_BIND_SERVICE] }, readOnlyRootFilesystem: true }
           volumeMounts:
-            [
-              { name: scripts, mountPath: /bin/own },
-              { name: keys, mountPath: /keys },
-              { name: tmp, mountPath: /tmp },
-            ]
+            - { name: scripts, mountPath: /bin/own }
+            - { name: keys, mountPath: /keys }
+            - { name: tmp, mountPath: /tmp }
         - { name: cache, image: "redis:alpine", readinessProbe: { tcpSocket: { port: 6379 } } }
       volumes:
         - { name: scripts, configMap: { name: scripts, defaultMode: 0755 } }
@@ -81,11 +73,9 @@ apiVersion: autoscaling/v1
 kind: HorizontalPodAutoscaler
 metadata: { name: shop }
 spec:
-  {
-    scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop },
-    maxReplicas: 9,
-    targetCPUUtilizationPercentage: 50,
-  }
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
+  maxReplicas: 9
+  targetCPUUtilizationPercentage: 50
 ---
 apiVersion: v1
 kind: List
@@ -94,36 +84,20 @@ items:
     kind: Ingress
     metadata: { name: shop }
     spec:
-      {
-        rules:
-          [
-            {
-              http:
-                {
-                  paths:
-                    [
-                      {
-                        path: /,
-                        pathType: Prefix,
-                        backend: { service: { name: shop, port: { name: grpc } } },
-                      },
-                    ],
-                },
-            },
-          ],
-      }
-  - {
-      apiVersion: networking.k8s.io/v1,
-      kind: NetworkPolicy,
-      metadata: { name: nothing },
-      spec: { podSelector: {} },
-    }
-  - {
-      apiVersion: networking.k8s.io/v1,
-      kind: IngressClass,
-      metadata: { name: edge },
-      spec: { controller: example.com/edge },
-    }
+      rules:
+        - http:
+            paths:
+              - path: /
+                pathType: Prefix
+                backend: { service: { name: shop, port: { name: grpc } } }
+  - apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: { name: nothing }
+    spec: { podSelector: {} }
+  - apiVersion: networking.k8s.io/v1
+    kind: IngressClass
+    metadata: { name: edge }
+    spec: { controller: example.com/edge }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -134,11 +108,9 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: { name: edge, namespace: kube-system }
 roleRef:
-  {
-    apiGroup: rbac.authorization.k8s.io,
-    kind: Role,
-    name: extension-apiserver-authentication-reader,
-  }
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: extension-apiserver-authentication-reader
 subjects: [{ kind: ServiceAccount, name: edge, namespace: edge }]
 ---
 apiVersion: v1
@@ -183,23 +155,19 @@ metadata: { name: certificate, namespace: edge }
 spec:
   ttlSecondsAfterFinished: 0
   template:
-    {
-      metadata: { name: certificate },
-      spec: { restartPolicy: OnFailure, containers: [{ name: make, image: busybox }] },
-    }
+    metadata: { name: certificate }
+    spec: { restartPolicy: OnFailure, containers: [{ name: make, image: busybox }] }
 ---
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata: { name: v1beta1.metrics.k8s.io }
 spec:
-  {
-    group: metrics.k8s.io,
-    version: v1beta1,
-    groupPriorityMinimum: 100,
-    versionPriority: 100,
-    insecureSkipTLSVerify: true,
-    service: { name: edge, namespace: edge },
-  }
+  group: metrics.k8s.io
+  version: v1beta1
+  groupPriorityMinimum: 100
+  versionPriority: 100
+  insecureSkipTLSVerify: true
+  service: { name: edge, namespace: edge }
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -210,11 +178,7 @@ webhooks:
     sideEffects: None
     clientConfig: { service: { name: edge, namespace: edge, path: /ingresses } }
     rules:
-      [
-        {
-          apiGroups: [networking.k8s.io],
-          apiVersions: [v1],
-          operations: [CREATE, UPDATE],
-          resources: [ingresses],
-        },
-      ]
+      - apiGroups: [networking.k8s.io]
+        apiVersions: [v1]
+        operations: [CREATE, UPDATE]
+        resources: [ingresses]

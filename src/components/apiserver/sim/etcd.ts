@@ -14,6 +14,8 @@ import { packEntry, unpackEntry } from './fields/sets';
 export type ServerTurn = Turn<ApiServerState>;
 
 export const REGISTRY = '/registry/';
+/** What lies here is no object of the API: see `advertising.ts`. */
+export const MASTER_LEASES = `${REGISTRY}masterleases/`;
 
 /** Asks etcd; `purpose` = the request in flight that needs the answer, '' = the server itself. */
 export function askEtcd(

@@ -5,6 +5,7 @@ import { KINDS } from '../kinds';
 import { type Causes, invalidValue } from '../kinds/causes';
 import { fieldOf, type Kind, withField } from '../kinds/kind';
 import { metadataCauses } from '../kinds/metadataRules';
+import { BY_POLICY } from '../kinds/podRules';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
@@ -486,7 +487,7 @@ function patched(flight: InFlight, expected: Expected, before: KubeObject): Type
   return typed(flight, expected, value, (why) => wrong(printed(body), ofConverter(why)));
 }
 
-export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
+export function validate(turn: ServerTurn, flight: InFlight): Verdict {
   const { object, existing, info, kind: found } = flight;
   const kind = found as Kind; // routing has found it
   if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
@@ -494,7 +495,9 @@ export function validate(_turn: ServerTurn, flight: InFlight): Verdict {
   const causes: Causes = [
     ...metadataCauses(object, existing, kind.name),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
-  ];
+  ].filter(
+    ({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)),
+  );
   if (causes.length > 0) return refuse(invalid(kind, object.metadata.name, causes));
   const warnings = [...new Set([...flight.warnings, ...kind.warned(object, existing)])];
   return { event: 'PASSED', flight: { ...flight, warnings } };
