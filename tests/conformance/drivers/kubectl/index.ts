@@ -7,28 +7,24 @@ import { Conversation, type Said, type Step } from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
-/** Kinds that are not served yet, by what one types for them. */
+/** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
   ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
-  CustomResourceDefinition: 'crds?|customresourcedefinitions?',
   DaemonSet: 'ds|daemonsets?',
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
-  Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
   ResourceQuota: 'quota|resourcequotas?',
-  Secret: 'secrets?',
   StatefulSet: 'sts|statefulsets?',
 };
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
-  'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
-  'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
   EndpointSlice: /^Endpoints: /m,
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
+  'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
@@ -56,6 +52,8 @@ function missingIn({
   stdin = '',
   meanwhile = [],
 }: Step) {
+  // What is refused needs no controller.
+  if (stdout === '' && / is invalid: /.test(stderr)) return '';
   const written = [...Object.values(files), stdin].join('\n');
   for (const [, kind = ''] of written.matchAll(/(?<![\w.])"?kind"?: ?"?([A-Z]\w+)/g))
     if (kind in OTHER_KINDS) return kind;
