@@ -10,11 +10,13 @@ import { labelOfRequest } from '../kubeTalk';
 import { lastNoted } from '../noted';
 import { type Change, changesOf, decisionOf } from './apiChanges';
 import { KINDS } from './kinds';
+import { type Definition, definedBy, definitionKind } from './kinds/definitionKind';
 import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
 import { decode } from './sim/etcd';
 import { withOwners } from './sim/fields/managers';
 import { agesAt } from './sim/table';
+import type { AuditEvent } from './types';
 
 /** Who has made an object, and who ends it. */
 type Sentence = 'objectMade' | 'objectEnds' | 'objectGone';
@@ -51,6 +53,8 @@ export const answers = {
     kubeObject: objectAnswer,
     /** What an API server has answered last, the newest first; leases are renewed all the time and left out. */
     apiAnswers: lastAnswers,
+    /** The last lines of its audit log that have `word` in them, the newest first. */
+    auditLog,
   },
   /** `made/pod/default/web`: why it is there. `ended/pod/default/web`: why it goes, or is gone. */
   explain(moment, selection) {
@@ -63,9 +67,11 @@ export const answers = {
 function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAnswer | null {
   const { world, at, history } = moment;
   const { kube } = history.watched.cluster;
-  const kind = kindOfId(id);
+  const [, group, resource, place] = /^custom\/([^/]+)\/([^/]+)\/(.*)$/.exec(id) ?? [];
+  const kind = place === undefined ? kindOfId(id) : customKindIn(world, `${resource}.${group}`);
+  const plain = place === undefined ? id : `${resource}/${place}`;
   if (kube === null || kind === null) return null;
-  const object = storedIn(world, kind, id);
+  const object = storedIn(world, kind, plain);
   const since = agesAt({ now: at, state: kube });
   const columns = object === null ? [] : kind.columns.filter(({ name }) => name !== 'Name');
   return {
@@ -73,10 +79,11 @@ function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAn
     object: object && withOwners(object, [], null),
     facts: columns.map(({ name, cell }) => ({
       name,
-      value: String(cell(object as KubeObject, since)), // without it there are no columns
+      value: String(cell(object as KubeObject, since) ?? ''), // without it there are no columns
     })),
-    conditions: conditionsOf(object),
-    events: eventsAbout(moment, kind, id, kube.epoch),
+    // The status of a custom object may have any shape.
+    conditions: kind.custom ? [] : conditionsOf(object),
+    events: eventsAbout(moment, kind, plain, kube.epoch),
   };
 }
 
@@ -111,6 +118,26 @@ function lastAnswers({ history, step }: Moment, { id }: { readonly id: string })
 interface Replied extends Pick<ApiRequest, 'method' | 'path'> {
   readonly request: string;
   readonly code: number;
+}
+
+function customKindIn(world: ClusterWorld, name: string): Kind | null {
+  const definition = storedIn(world, definitionKind, `crd/${name}`) as Definition | null;
+  return definedBy(definition ?? undefined)[0] ?? null;
+}
+
+function auditLog(
+  { history, step }: Moment,
+  { id, word }: { readonly id: string; readonly word: string },
+) {
+  const found: { readonly at: number; readonly line: AuditEvent }[] = [];
+  for (let event = step - 1; event >= 0 && found.length < ANSWERS; event -= 1) {
+    const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
+    if (to !== id) continue;
+    for (const { reason, data } of notes.toReversed())
+      if (reason === 'audited' && JSON.stringify(data).includes(word))
+        found.push({ at, line: data as AuditEvent });
+  }
+  return found.slice(0, ANSWERS);
 }
 
 function kindOfId(id: string): Kind | null {

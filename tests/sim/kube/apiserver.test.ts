@@ -28,6 +28,7 @@ function quiet(given: ConstructorParameters<typeof KubeCluster>[0] = {}): KubeCl
   for (const id of cluster.entities(/^(scheduler|controllers|kubelet)\//))
     cluster.tell(id, { type: 'STOP' });
   cluster.until(5);
+  cluster.create('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   return cluster;
 }
 
@@ -273,7 +274,7 @@ describe('whoever watches', () => {
       const path = `${maps}?watch=true&resourceVersion=0&timeoutSeconds=3000`;
       const { id } = send(cluster, 'apiserver/apiserver', { method: 'GET', path })();
       const members = cluster.entities(/^etcd\//);
-      for (let round = 0; round < 9; round += 1) {
+      for (let round = 0; round < 12; round += 1) {
         const victim = members[(round * seed) % members.length] ?? '';
         cluster.tell(victim, { type: round % 3 === 2 ? 'PAUSE' : 'STOP' });
         const answers = ['a', 'b'].map((name) =>

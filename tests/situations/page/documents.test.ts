@@ -250,8 +250,6 @@ timeline:
   expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
     'objects.1.spec.selector.a',
     'objects.2.provisioner',
-    ...['volumes.1.secret.secretName', 'containers.3.image'].map(
-      (field) => `timeline.0.objects.0.spec.template.spec.${field}`,
-    ),
+    'timeline.0.objects.0.spec.template.spec.containers.3.image',
   ]);
 });

@@ -7,27 +7,23 @@ import { Conversation, type Said, type Step } from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
-/** Kinds that are not served yet, by what one types for them. */
+/** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
   ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
-  CustomResourceDefinition: 'crds?|customresourcedefinitions?',
   DaemonSet: 'ds|daemonsets?',
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
-  Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
-  Secret: 'secrets?',
   StatefulSet: 'sts|statefulsets?',
 };
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
-  'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
-  'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io/,
   EndpointSlice: /^Endpoints: /m,
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
+  'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
@@ -41,9 +37,6 @@ const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'DaemonSet', 'Job', '
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 
-/** What these leave undone, everything behind it would show. */
-const LASTING: ReadonlySet<string> = new Set([]);
-
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
   run,
@@ -54,6 +47,8 @@ function missingIn({
   stdin = '',
   meanwhile = [],
 }: Step) {
+  // What is refused needs no controller.
+  if (stdout === '' && / is invalid: /.test(stderr)) return '';
   const written = [...Object.values(files), stdin].join('\n');
   for (const [, kind = ''] of written.matchAll(/(?<![\w.])"?kind"?: ?"?([A-Z]\w+)/g))
     if (kind in OTHER_KINDS) return kind;
@@ -93,8 +88,7 @@ export function kubectlDriver(file: Recording): Driver {
     if (absent !== undefined) return absent.missing;
     if (unknown !== undefined) return unknown;
     const before = steps.slice(0, steps.indexOf(step)).map(missingIn);
-    const isUndone = (name: string) =>
-      LASTING.has(name) || (MAKE_PODS.has(name) && LISTS_PODS.test(step.run));
+    const isUndone = (name: string) => MAKE_PODS.has(name) && LISTS_PODS.test(step.run);
     return before.find(isUndone) ?? missingIn(step);
   };
 
