@@ -130,9 +130,9 @@ export class Conversation {
       runTo(live, live.now + seconds * SECOND);
       return;
     }
-    // Refusals never come to rest: the recording went on while the ReplicaSet was less than a second old.
+    // Refusals never come to rest: by the ages in the recordings, they went on after about a second.
     if (wait.endsWith('reported the refusal')) {
-      runTo(live, live.now + SECOND / 2);
+      runTo(live, live.now + SECOND);
       return;
     }
     const end = live.now + LONGEST;
