@@ -11,14 +11,13 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { KINDS } from '../src/components/apiserver/kinds/index.ts';
+import { VERSIONS } from '../src/components/apiserver/kinds/index.ts';
 import { TYPES } from '../src/components/apiserver/sim/decoding.ts';
 
 /** What is sent beside the objects themselves. */
 const OTHERS = [
   'v1/Binding',
   'autoscaling/v1/Scale',
-  'autoscaling/v1/HorizontalPodAutoscaler',
   'policy/v1/Eviction',
   'meta/v1/DeleteOptions',
   ...['TokenRequest', 'TokenReview', 'SelfSubjectReview'].map(
@@ -159,7 +158,7 @@ interface Schema {
 }
 
 const schemas = new Map<string, Schema>();
-for (const version of new Set(KINDS.map(({ apiVersion }) => apiVersion))) {
+for (const version of new Set(VERSIONS.map(({ apiVersion }) => apiVersion))) {
   const path = `/openapi/v3/${version === 'v1' ? 'api' : 'apis'}/${version}`;
   const text = execFileSync('kubectl', ['get', '--raw', path], { maxBuffer: 2 ** 26 }).toString();
   for (const [name, schema] of Object.entries<Schema>(JSON.parse(text).components.schemas))
@@ -178,7 +177,7 @@ function innermost(type: number): number {
     : type;
 }
 
-/** `own` = what fields.json calls it; the marks are explained where they are read (sim/fields/shapes.ts). */
+/** `own` = what fields.json calls it; the marks are explained where they are read (sim/patching.ts). */
 function addMerging(own: string, struct: number): void {
   const known = TYPES[own] as Readonly<Record<string, string>> | undefined;
   const schema = schemas.get(nameOf(struct));
@@ -214,10 +213,14 @@ function addMerging(own: string, struct: number): void {
   }
 }
 
-for (const path of [...KINDS.map(({ apiVersion, kind }) => `${apiVersion}/${kind}`), ...OTHERS]) {
+const roots = [
+  ...VERSIONS.map(({ apiVersion, kind, type }) => ({ path: `${apiVersion}/${kind}`, type })),
+  ...OTHERS.map((path) => ({ path, type: path.replace(/^.*\//, '') })),
+];
+for (const { path, type } of roots) {
   // The schemas in a definition are unions with codecs of their own, and clients send them as JSON.
   if (!path.startsWith('apiextensions')) addMessage(structOf(path));
-  addMerging(path.replace(/^.*\//, ''), structOf(path));
+  addMerging(type, structOf(path));
 }
 write('src/cli/serve/protobuf.json', Object.entries(messages));
 write(

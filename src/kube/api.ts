@@ -14,6 +14,8 @@ export type Credentials =
       };
     }
   | { readonly token: string }
+  /** A controller's token, as a fact: it is that of this service account of kube-system. */
+  | { readonly account: string }
   | null;
 
 export interface ApiRequest {
@@ -22,6 +24,8 @@ export interface ApiRequest {
   readonly id: string;
   readonly client: EntityId;
   readonly credentials: Credentials;
+  /** The program that asks, as its User-Agent begins: `kubelet`. A header of that name says otherwise. */
+  readonly agent?: string;
   readonly method: Method;
   /** With its query: `/api/v1/pods?watch=true&resourceVersion=7`. */
   readonly path: string;
@@ -74,6 +78,8 @@ export interface ApiRefused {
   readonly type: 'ApiRefused';
   /** The request that was refused; '' = everything that was open. */
   readonly id: string;
+  /** Somebody does listen, but the handshake has failed, in these words of the client. */
+  readonly why?: string;
 }
 
 /** A client whose connection has broken opens another; until the server has accepted it, its requests wait. */

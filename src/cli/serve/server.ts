@@ -4,6 +4,8 @@ import { createServer as createSecureServer } from 'node:https';
 import { createServer as createPort, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
+import { isOwnToken } from '../../components/apiserver/sim/access/authentication';
+import type { ApiServerState } from '../../components/apiserver/types';
 import { carry, refuse } from './door';
 import type { Follower } from './follower';
 import type { LiveRun } from './liveRun';
@@ -12,7 +14,7 @@ import type { Pace } from './pace';
 interface Parts {
   readonly live: LiveRun;
   readonly pace: Pace;
-  /** What every request to the API has to show. */
+  /** Whoever shows it is the cluster's administrator, and may follow the run. */
   readonly token: string;
   /** Where the built page lies; null = there is none. */
   readonly site: string | null;
@@ -97,14 +99,17 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
     }
     const isRun = path === RUN_PATH;
     if (isRun || API.test(path)) {
-      if (!shows(request, token)) {
+      const isOwner = shows(request, token);
+      // The cluster judges its own tokens. Strangers leave no trace in the run: any page can make a browser ask here.
+      const other = /^bearer (\S{1,4000})$/i.exec(request.headers.authorization ?? '')?.[1];
+      if (!isOwner && (isRun || other === undefined || !knows(live, other))) {
         refuse(response, 401, 'Unauthorized', 'Unauthorized');
         return;
       }
       if (isRun && follower !== null) follower.tell(response);
       else {
         pace.catchUp();
-        await carry(live, request, response, onSent, isVerbatim);
+        await carry(live, request, response, onSent, isVerbatim, isOwner ? undefined : other);
         pace.stir();
       }
       return;
@@ -123,6 +128,12 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
       else refuse(response, 500, 'InternalError', error instanceof Error ? error.message : '');
     });
   };
+}
+
+function knows({ present }: LiveRun, token: string): boolean {
+  return [...present.entities].some(
+    ([id, { state }]) => id.startsWith('apiserver/') && isOwnToken(state as ApiServerState, token),
+  );
 }
 
 function isOwnHost({ headers, socket }: IncomingMessage): boolean {

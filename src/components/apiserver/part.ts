@@ -6,7 +6,9 @@ import type { KubeSpec } from '../spec';
 import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
+import { fetchYaml } from './sim/bodyText';
 import { NO_CACHE } from './sim/cache';
+import { NO_FAIRNESS } from './sim/fairness';
 import { NO_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
 import type { ApiServerState, Machine } from './types';
@@ -26,6 +28,9 @@ export const apiserver: SimPart = {
       }),
       starts: true,
     })),
+  prepare: async (written) => {
+    if (/application\/(apply-patch\+)?yaml/.test(JSON.stringify(written))) await fetchYaml();
+  },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
     yield* viewObjects(world);
@@ -68,6 +73,10 @@ function stateOf(
     eventLease: null,
     compactor: { time: 0, revision: 0 },
     founded: 0,
+    stocking: 0,
+    masterLease: 0,
+    unseen: [],
+    fairness: NO_FAIRNESS,
     isServing: false,
   };
 }

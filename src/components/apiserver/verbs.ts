@@ -4,64 +4,7 @@ import type { KubeSpec } from '../spec';
 import { suggestion } from '../suggest';
 import { name } from '../values';
 import { type Around, verb } from '../verb';
-
-/** Every page knows these names; their records in `flags.ts` are fetched with a cluster. */
-export const FLAG_NAMES = [
-  'enable-admission-plugins',
-  'disable-admission-plugins',
-  'allow-privileged',
-  'authorization-mode',
-  'anonymous-auth',
-  'token-auth-file',
-  'cors-allowed-origins',
-  'advertise-address',
-  'bind-address',
-  'endpoint-reconciler-type',
-  'apiserver-count',
-  'service-cluster-ip-range',
-  'tls-cert-file',
-  'tls-private-key-file',
-  'cert-dir',
-  'enable-priority-and-fairness',
-  'max-requests-inflight',
-  'max-mutating-requests-inflight',
-  'request-timeout',
-  'audit-policy-file',
-  'audit-log-path',
-] as const;
-export type FlagName = (typeof FLAG_NAMES)[number];
-
-/** A command line: what stands behind each `--name=`. */
-export type Flags = { readonly [N in FlagName]?: string };
-/** null takes a flag off the command line. */
-export type FlagChanges = { readonly [N in FlagName]?: string | null };
-
-const text = v.pipe(v.string(), v.maxLength(2_000));
-
-/** Whether a value makes sense is for the server to say, when it starts. */
-export const flagChanges = v.record(
-  v.picklist(
-    FLAG_NAMES,
-    ({ input }) => `no such flag is modelled: ${suggestion(String(input), FLAG_NAMES)}`,
-  ),
-  v.pipe(
-    v.union(
-      [text, v.number(), v.boolean(), v.array(text), v.null()],
-      'write a value, a list, or null to leave the flag out',
-    ),
-    v.transform((value) => (value === null ? null : String(value))),
-  ),
-);
-
-export const tokenFile = v.pipe(
-  v.string('write the lines of the file: token,user,uid,"group1,group2"'),
-  v.maxLength(20_000),
-);
-
-export function changed(flags: Flags, changes: FlagChanges): Flags {
-  const all = Object.entries({ ...flags, ...changes });
-  return Object.fromEntries(all.filter(([, value]) => value !== null));
-}
+import { auditPolicy, type FlagChanges, flagChanges, tokenFile } from './commandLine';
 
 interface Aimed {
   readonly target?: string | undefined;
@@ -84,12 +27,17 @@ function toServers<B extends Body>({ target }: Aimed, around: Around, body: B) {
 const flags = verb('flags', {
   on: 'kubernetes',
   about:
-    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away. The server ends, and starts with them a second later.',
+    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away; `audit` writes the file of --audit-policy-file anew. The server ends, and starts with them a second later.',
   example: { set: { 'allow-privileged': 'false' } },
-  fields: { target: v.optional(name), set: flagChanges },
+  fields: { target: v.optional(name), set: flagChanges, audit: v.optional(auditPolicy) },
   takesRoles: false,
   refuses: unknownServer,
-  direct: (action, around) => toServers(action, around, { type: 'FLAGS', set: action.set }),
+  direct: (action, around) =>
+    toServers(action, around, {
+      type: 'FLAGS',
+      set: action.set,
+      ...(action.audit && { audit: action.audit }),
+    }),
   words: {
     en: ({ target = 'apiserver', set }) =>
       `restart ${target}${listed(set, (flag) => `no ${flag}`)}`,

@@ -1,7 +1,9 @@
+import type { InferOutput } from 'valibot';
 import type { Micros } from '../../kernel/types';
 import type { Ask, Connection } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
 import type { Status } from '../../kube/types';
+import type { speaker } from './schema';
 
 /** kubectl in the hand of whoever runs the cluster: each command is a process of its own and a few requests. */
 
@@ -19,17 +21,27 @@ export type Manifest = Readonly<Record<string, unknown>>;
 /** What is done with it. */
 export type KubectlBody =
   | { readonly type: 'ASK'; readonly ask: Ask }
+  /** So many callers at once, each so often in a row. */
+  | { readonly type: 'FLOOD'; readonly ask: Ask; readonly callers: number; readonly rounds: number }
   /** `request` = id of the one that nobody reads any more. */
   | { readonly type: 'HANG_UP'; readonly request: string }
   | { readonly type: 'RUN'; readonly order: Order };
 
+/** Who speaks, where it is not the cluster's administrator. */
+export type Speaker = InferOutput<typeof speaker>;
+
 /** What stands behind `kubectl`. */
-export type Order =
+export type Order = Task & { readonly by?: Speaker };
+type Task =
   | {
       readonly verb: 'apply';
       readonly objects: readonly Manifest[];
       /** The file's name, as errors quote it. */
       readonly file: string;
+      /** `--server-side`, `--field-manager`, `--force-conflicts`. */
+      readonly serverSide?: boolean | undefined;
+      readonly manager?: string | undefined;
+      readonly force?: boolean | undefined;
     }
   | {
       readonly verb: 'delete';

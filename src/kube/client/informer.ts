@@ -124,6 +124,7 @@ export function listen<S extends Connected>(turn: Turn<S>): News | null {
     case 'ApiRefused':
     case 'ApiAccepted':
     case 'API_DIAL':
+    case 'API_RETRY':
     case 'API_TIMEOUT':
     case 'UNREACHABLE': {
       const answers: Answer[] = [];
@@ -158,7 +159,16 @@ const FROM_CACHE = 'resourceVersion=0';
 const NEWEST = '';
 
 function list<S extends Connected>(turn: Turn<S>, name: string, since: string): void {
-  call(turn, { method: 'GET', path: pathTo(turn, name, since) }, listing(name));
+  call(turn, reading(turn, name, since), listing(name));
+}
+
+function reading<S extends Connected>(turn: Turn<S>, name: string, query: string) {
+  const { credentials } = informerOf(turn, name);
+  return {
+    method: 'GET',
+    path: pathTo(turn, name, query),
+    ...(credentials && { credentials }),
+  } as const;
 }
 
 /** client-go lets the server end a watch after 5 to 10 minutes (reflector.go, minWatchTimeout). */
@@ -168,7 +178,7 @@ function watch<S extends Connected>(turn: Turn<S>, name: string): void {
   const informer = informerOf(turn, name);
   const longer = Math.floor(WATCH_TIMEOUT * luck(turn, name));
   const query = `allowWatchBookmarks=true&resourceVersion=${informer.version}&timeoutSeconds=${WATCH_TIMEOUT + longer}&watch=true`;
-  const stream = call(turn, { method: 'GET', path: pathTo(turn, name, query) }, listing(name));
+  const stream = call(turn, reading(turn, name, query), listing(name));
   setInformer(turn, name, { ...informerOf(turn, name), stream });
 }
 

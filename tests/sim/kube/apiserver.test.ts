@@ -28,6 +28,7 @@ function quiet(given: ConstructorParameters<typeof KubeCluster>[0] = {}): KubeCl
   for (const id of cluster.entities(/^(scheduler|controllers|kubelet)\//))
     cluster.tell(id, { type: 'STOP' });
   cluster.until(5);
+  cluster.create('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   return cluster;
 }
 
@@ -50,7 +51,8 @@ function send(
   sent += 1;
   const id = `test#${sent}`;
   // A client that does nothing by itself.
-  const request = { type: 'ApiRequest', id, client: 'scheduler/scheduler', credentials: null };
+  const credentials = { certificate: { commonName: 'admin', organizations: ['system:masters'] } };
+  const request = { type: 'ApiRequest', id, client: 'scheduler/scheduler', credentials };
   cluster.tell(server, { ...request, method, path, body } as { type: string });
   return () => {
     const answered = () =>
@@ -272,7 +274,7 @@ describe('whoever watches', () => {
       const path = `${maps}?watch=true&resourceVersion=0&timeoutSeconds=3000`;
       const { id } = send(cluster, 'apiserver/apiserver', { method: 'GET', path })();
       const members = cluster.entities(/^etcd\//);
-      for (let round = 0; round < 9; round += 1) {
+      for (let round = 0; round < 12; round += 1) {
         const victim = members[(round * seed) % members.length] ?? '';
         cluster.tell(victim, { type: round % 3 === 2 ? 'PAUSE' : 'STOP' });
         const answers = ['a', 'b'].map((name) =>

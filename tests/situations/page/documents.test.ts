@@ -248,11 +248,8 @@ timeline:
           containers: [{image: "nginx:1.27"}, {image: "shop:1"}, {image: "a:broken"}, {image: "nginx:1.161"}]}}}}
 `);
   expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
-    'objects.0.metadata.labels.pod-security.kubernetes.io/warn',
     'objects.1.spec.selector.a',
     'objects.2.provisioner',
-    ...['serviceAccountName', 'volumes.1.secret.secretName', 'containers.3.image'].map(
-      (field) => `timeline.0.objects.0.spec.template.spec.${field}`,
-    ),
+    'timeline.0.objects.0.spec.template.spec.containers.3.image',
   ]);
 });

@@ -11,7 +11,7 @@ export interface Column {
   readonly isWide?: true;
   /** Absent = text. */
   readonly type?: 'integer' | 'number' | 'boolean' | 'date';
-  readonly cell: (object: KubeObject, since: Since) => string | number | boolean;
+  readonly cell: (object: KubeObject, since: Since) => string | number | boolean | null;
 }
 
 /** An age such as `5m3s`; without a time `<unknown>`. */
@@ -20,7 +20,7 @@ export type Since = (time: string | null | undefined) => string;
 /** A column of one kind, whose objects alone it gets. */
 export function column<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: Since) => string | number | boolean,
+  cell: (object: O, since: Since) => ReturnType<Column['cell']>,
 ): Column {
   return { name, cell: cell as Column['cell'] };
 }
@@ -31,6 +31,20 @@ export function wide<O extends KubeObject>(
   cell: (object: O, since: Since) => string | number,
 ): Column {
   return { ...column(name, cell), isWide: true };
+}
+
+/** A column of numbers, of which Go leaves out zero. */
+export function counted<O extends KubeObject>(
+  name: string,
+  cell: (object: O) => number | undefined,
+): Column {
+  return { ...column<O>(name, (object) => cell(object) ?? 0), type: 'integer' };
+}
+
+/** `a,b,c + 2 more...`. */
+export function firstOf(all: readonly string[], most = 3, between = ','): string {
+  const shown = all.slice(0, most).join(between);
+  return all.length > most ? `${shown} + ${all.length - most} more...` : shown;
 }
 
 export const NAME = column('Name', ({ metadata }) => metadata.name);
@@ -61,7 +75,7 @@ function listed(
 }
 
 /** `app=web,tier in (a,b)`, as meta/v1 FormatLabelSelector writes it: sorted by key. */
-function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector): string {
+export function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector = {}): string {
   const parts = [
     ...Object.entries(matchLabels ?? {}).map(([key, value]) => ({ key, text: `${key}=${value}` })),
     ...matchExpressions.map(({ key, operator, values = [] }) => {

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../kube/types';
 import { type Causes, FINE } from './causes';
 import { AGE, type Column, NAME } from './columns';
 import { type NameRule, subdomain } from './metadataRules';
+import type { Schema } from './schemaRules';
 
 /**
  * One kind of object as the API server knows it: names, place in etcd, and its rules, all pure (pkg/registry/*\/strategy.go,
@@ -12,6 +13,12 @@ import { type NameRule, subdomain } from './metadataRules';
  */
 export interface Kind extends Resource {
   readonly kind: string;
+  /** Its name in `fields.json`. A rule for one built-in kind asks for this: anybody can define another `Node`. */
+  readonly type: string;
+  /** What its definition says; null = it is built in. */
+  readonly custom: Custom | null;
+  /** What is stored, in this version; `defaulted` leads back. null = as it is. */
+  readonly shown: ((object: KubeObject) => KubeObject) | null;
   readonly singular: string;
   readonly shortNames: readonly string[];
   /** `all`: what `kubectl get all` asks for. */
@@ -19,7 +26,16 @@ export interface Kind extends Resource {
   readonly isNamespaced: boolean;
   /** `/registry/pods/`; the namespace and the name follow. */
   readonly prefix: string;
-  readonly subresources: readonly ('status' | 'scale' | 'binding' | 'eviction' | 'finalize')[];
+  readonly subresources: readonly (
+    | 'status'
+    | 'scale'
+    | 'binding'
+    | 'eviction'
+    | 'finalize'
+    | 'token'
+  )[];
+  /** It can only be created, and is then answered, not stored. */
+  readonly isQuestion?: true;
   readonly name: NameRule;
   /** Fills in what a manifest leaves out. */
   readonly defaulted: (object: KubeObject) => KubeObject;
@@ -39,13 +55,14 @@ export interface Kind extends Resource {
   readonly trigger: string;
   /** Seconds that it gets to end by itself, of those that were asked for; null = it goes at once. */
   readonly grace: ((object: KubeObject, asked: number | undefined) => number) | null;
-  /** Gives it what may be given only once, such as an address; null = it needs nothing. `draw` = a number below a bound. */
+  /** Gives it what may be given only once, such as an address; null = it needs nothing. `draw` = a number below a bound; a text = nothing is left. */
   readonly allocated:
     | ((
         object: KubeObject,
         others: readonly KubeObject[],
         draw: (below: number) => number,
-      ) => KubeObject | Causes)
+        range: AddressRange,
+      ) => KubeObject | Causes | string)
     | null;
   /** PUT creates what does not exist. */
   readonly isCreatedByUpdate: boolean;
@@ -53,8 +70,29 @@ export interface Kind extends Resource {
   readonly isUnconditional: boolean;
   /** DELETE answers with the object, where others say that it went well. */
   readonly returnsDeleted: boolean;
+  /** Whoever asks for it is warned so; '' = nobody. */
+  readonly deprecation: string;
   /** Of its tables, from left to right. */
   readonly columns: readonly Column[];
+}
+
+interface Custom {
+  readonly schema: Schema;
+  readonly listKind: string;
+  readonly scale: ScalePaths | undefined;
+  readonly isServed: boolean;
+  readonly isEnding: boolean;
+}
+export interface ScalePaths {
+  readonly specReplicasPath: string;
+  readonly statusReplicasPath: string;
+  readonly labelSelectorPath?: string;
+}
+
+/** Of --service-cluster-ip-range, as numbers. */
+export interface AddressRange {
+  readonly base: number;
+  readonly size: number;
 }
 
 type Given = Pick<Kind, 'apiVersion' | 'kind' | 'resource' | 'isNamespaced'> & Partial<Kind>;
@@ -64,6 +102,9 @@ export function kind(given: Given): Kind {
   const { resource } = given;
   return {
     singular: given.kind.toLowerCase(),
+    type: given.kind,
+    custom: null,
+    shown: null,
     shortNames: [],
     categories: [],
     prefix: `/registry/${resource}/`,
@@ -82,9 +123,27 @@ export function kind(given: Given): Kind {
     isCreatedByUpdate: false,
     isUnconditional: true,
     returnsDeleted: false,
+    deprecation: '',
     columns: [NAME, AGE],
     ...given,
   };
+}
+
+interface Rules<O> {
+  readonly defaulted?: (object: O) => O;
+  readonly created?: (object: O) => O | KubeObject;
+  readonly updated?: (object: O, before: O) => O;
+  readonly refused?: (object: O, before: O | null) => Causes;
+  readonly warned?: (object: O, before: O | null) => readonly string[];
+  readonly renewed?: (object: O, before: O) => boolean;
+  readonly fields?: (object: O) => Readonly<Record<string, string>>;
+}
+
+/** The same with rules that know the type of their objects. */
+export function typedKind<O extends KubeObject>(
+  given: Omit<Given, keyof Rules<O>> & Rules<O>,
+): Kind {
+  return kind(given as unknown as Given); // they get only what was decoded as this kind
 }
 
 type Fields = Readonly<Record<string, unknown>>;

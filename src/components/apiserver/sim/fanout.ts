@@ -5,10 +5,11 @@ import { isMet, parseSelector } from '../../../kube/labelSelectors';
 import type { KubeObject, Requirement } from '../../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
+import { record } from './audit';
 import { objectsUnder } from './cache';
 import { type ServerTurn, withVersion } from './etcd';
 import { expired } from './status';
-import { changeAsTable } from './table';
+import { changeInForm } from './table';
 
 /** Who watches what, and what each is told (apiserver storage/cacher/cache_watcher.go). */
 
@@ -161,15 +162,23 @@ function seenBy(filter: Filter, { object, before, revision }: CacheChange): Watc
 
 function tell(
   turn: ServerTurn,
-  { id, client, asTable, kind, info }: Watcher,
+  watcher: Watcher,
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
-  const events = asTable
-    ? changes.map((change) => changeAsTable(turn, kind, info, change))
-    : changes;
+  const { id, client, form, kind } = watcher;
+  const events =
+    form === '' ? inVersion(kind, changes) : changes.map((one) => changeInForm(turn, watcher, one));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
   turn.effects.push({ kind: 'send', to: client, body });
+}
+
+function inVersion({ shown }: Kind, changes: readonly WatchedChange[]): readonly WatchedChange[] {
+  if (shown === null) return changes;
+  return changes.map(({ type, object }) => ({
+    type,
+    object: type === 'ERROR' || type === 'BOOKMARK' ? object : shown(object),
+  }));
 }
 
 /** Says how far the server is to whoever wants to know: so they can go on from there later. */
@@ -211,6 +220,8 @@ export function closeWatchers(
     for (const watcher of some) {
       if (left.includes(watcher)) continue;
       turn.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
+      if (watcher.audited)
+        record(turn, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
       const last = watcher.wantsBookmarks
         ? [bookmark(watcher.kind, turn.state.cache.revision)]
         : [];

@@ -8,12 +8,13 @@ import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { Kind } from '../kinds/kind';
 import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
+import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
 import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
 import { fieldsOf, filterOf, openWatcher } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
-import { wantsTable } from './table';
+import { formOf } from './table';
 
 /** Gets, lists and watches: the newest by way of etcd, or whatever the cache holds for who is content with that. */
 
@@ -60,7 +61,7 @@ const EMPTY = { metadata: { name: '' }, spec: {}, status: {} } as unknown as Kub
 
 /** Kinds with fields of their own say it shorter (pkg/apis/core/v1/conversion.go). */
 function fieldError(kind: Kind, field: string): string {
-  return Object.keys(kind.fields(EMPTY)).length > 0
+  return kind.custom || Object.keys(kind.fields(EMPTY)).length > 0
     ? `field label not supported: ${field}`
     : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
 }
@@ -78,7 +79,7 @@ function readOne(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   }
   const found = isFromCache ? (cache.objects.get(key) ?? null) : flight.existing;
   if (found === null) return refuse(notFound(kind, name));
-  const body = subresource === 'scale' ? scaleOf(found) : found;
+  const body = subresource === 'scale' ? scaleOf(found, kind) : found;
   return { event: 'ANSWERED', reply: { code: 200, body } };
 }
 
@@ -158,7 +159,7 @@ interface Page {
 }
 
 function listOf(
-  { apiVersion, kind, isNamespaced }: Kind,
+  { apiVersion, kind, isNamespaced, custom }: Kind,
   { query }: RequestInfo,
   items: readonly KubeObject[],
   { count, revision }: Page,
@@ -171,7 +172,7 @@ function listOf(
   const next = isCut && last !== undefined;
   return {
     apiVersion,
-    kind: `${kind}List`,
+    kind: custom?.listKind ?? `${kind}List`,
     metadata: {
       resourceVersion: String(revision),
       ...(next && { continue: tokenFor(revision, keyWithin(last, isNamespaced)) }),
@@ -262,10 +263,18 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     kind,
     info,
     from: startsWhole ? 0 : asked,
+    ...(turn.state.options.audit !== null && { audited: flight }),
     wantsBookmarks: allowWatchBookmarks === 'true',
-    asTable: wantsTable(request.headers?.accept),
+    form: formOf(request.headers?.accept),
   };
-  const head: ApiResponse = { type: 'ApiResponse', id: request.id, code: 200, body: null };
+  const head: ApiResponse = {
+    type: 'ApiResponse',
+    id: request.id,
+    code: 200,
+    body: null,
+    ...(flight.headers && { headers: flight.headers }),
+  };
+  record(turn, flight, 'ResponseStarted', { code: 200, body: '' });
   turn.effects.push({ kind: 'send', to: request.client, body: head });
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };

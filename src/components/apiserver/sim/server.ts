@@ -3,13 +3,14 @@ import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
 import { note, processOf, wake } from '../../../kube/daemon';
 import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
-import type { RangeResponse } from '../../etcd/mvcc/types';
+import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
-import { kindOfKey } from '../kinds';
+import { type AuditPolicy, changed, type FlagChanges } from '../commandLine';
 import type { ApiServerState, EtcdCall } from '../types';
-import { changed, type FlagChanges } from '../verbs';
+import { advertise, advertised } from './advertising';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
+import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
   answeredCall,
   closeStream,
@@ -19,6 +20,14 @@ import {
   type ServerTurn,
   silentMember,
 } from './etcd';
+import {
+  concernsFairness,
+  NO_FAIRNESS,
+  nextSeated,
+  type QueueOver,
+  shareSeats,
+  turnAway,
+} from './fairness';
 import { allWatchers, closeWatchers, sendBookmarks, tellWatchers, type WatchOver } from './fanout';
 import {
   claimCompaction,
@@ -28,10 +37,12 @@ import {
   isFounded,
   leased,
 } from './housekeeping';
+import type { WaitOver } from './loopback';
 import { optionsOf } from './options';
-import { advance, expire, receive, reply, resume, resumeReaders } from './pipeline';
+import { advance, expire, receive, reply, resume, resumeReaders, resumeWaiting } from './pipeline';
 import { checkProgress, type LateBody, tooLate } from './reading';
 import { refusal, unknownError } from './status';
+import { stocked, stockUp } from './stock';
 
 /** Bookmarks are sent about once a minute (cacher.go, defaultBookmarkFrequency). */
 const TENDING = 60_000_000;
@@ -44,7 +55,11 @@ export const apiServer: Component<ApiServerState> = {
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
     if (body.type !== 'FLAGS') return living.react(state, event);
-    const machine = { ...state.machine, flags: changed(state.machine.flags, body.set) };
+    const machine = {
+      ...state.machine,
+      flags: changed(state.machine.flags, body.set),
+      audit: body.audit ?? state.machine.audit,
+    };
     // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
     const replaced = { ...state, machine, failure: null, status: 'running' } as const;
     return living.react(replaced, { ...event, body: { type: 'EXIT' } });
@@ -53,7 +68,7 @@ export const apiServer: Component<ApiServerState> = {
 
 type Edit =
   | { readonly type: 'TOKENS'; readonly file: string }
-  | { readonly type: 'FLAGS'; readonly set: FlagChanges };
+  | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
 
 /** CrashLoopBackOff: 10 s, doubled up to 5 min (pkg/kubelet/kubelet.go). */
 function failToStart(turn: ServerTurn, why: string): void {
@@ -74,6 +89,10 @@ const living = processOf<ApiServerState>({
     eventLease: null,
     compactor: { time: 0, revision: 0 },
     founded: 0,
+    stocking: 0,
+    masterLease: 0,
+    unseen: [],
+    fairness: NO_FAIRNESS,
     isServing: false,
   }),
   start: (turn) => {
@@ -88,7 +107,10 @@ const living = processOf<ApiServerState>({
     compactLater(turn);
   },
   hear: (turn) => {
+    if (isBarred(turn)) return;
     hear(turn);
+    for (let next = nextSeated(turn); next !== null; next = nextSeated(turn)) advance(turn, next);
+    stockUp(turn);
     const own = founding(turn);
     if (own !== null) receive(turn, own);
     else if (!turn.state.isServing && isFounded(turn)) letIn(turn);
@@ -107,8 +129,35 @@ const living = processOf<ApiServerState>({
 /** It is ready (/readyz): whoever came before is served now. */
 function letIn(turn: ServerTurn): void {
   turn.state = { ...turn.state, isServing: true };
+  tendDefinitions(turn);
   for (const flight of turn.state.inFlight)
     if (flight.stage === 'authentication') advance(turn, flight);
+  askItself(turn, advertise(turn));
+}
+
+function askItself(turn: ServerTurn, requests: readonly ApiRequest[]): void {
+  for (const request of requests) receive(turn, request);
+}
+
+const UNTRUSTED =
+  'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+
+/** It runs, but nothing listens where the client calls, or the client does not believe who answers. */
+function isBarred({ state, event, effects }: ServerTurn): boolean {
+  const { barred } = state.options;
+  if (barred === null || !['ApiRequest', 'ApiDial'].includes(event.body.type)) return false;
+  const { id = '' } = event.body as Partial<ApiRequest>;
+  const body: ApiRefused = {
+    type: 'ApiRefused',
+    id,
+    ...(barred === 'self-signed' && { why: UNTRUSTED }),
+  };
+  effects.push({ kind: 'send', to: event.from, body });
+  return true;
+}
+
+function tendDefinitions(turn: ServerTurn): void {
+  if (turn.state.isServing) for (const request of definitionRequests(turn)) receive(turn, request);
 }
 
 function hear(turn: ServerTurn): void {
@@ -138,16 +187,36 @@ function hear(turn: ServerTurn): void {
     case 'WATCH_OVER':
       closeWatchers(turn, ({ id }) => id === (body as WatchOver).id, true);
       return;
+    case 'ESTABLISH':
+      tendDefinitions(turn);
+      return;
     case 'TEND':
+      tendDefinitions(turn);
       sendBookmarks(turn);
-      turn.state = { ...turn.state, founded: 0 };
+      turn.state = { ...turn.state, founded: 0, stocking: 0 };
       wake(turn, 'tend', TENDING, { type: 'TEND' });
+      return;
+    case 'ADVERTISE':
+      askItself(turn, advertise(turn));
+      return;
+    case 'QUEUE_OVER': {
+      const flight = turn.state.inFlight.find(
+        ({ request }) => request.id === (body as QueueOver).id,
+      );
+      if (flight?.flow) reply(turn, flight, turnAway(turn, flight.flow, 'time-out'));
+      return;
+    }
+    case 'STOCK':
+      turn.state = { ...turn.state, stocking: 0 };
       return;
     case 'COMPACT':
       claimCompaction(turn);
       return;
     case 'PROGRESS':
       checkProgress(turn);
+      return;
+    case 'WAIT_OVER':
+      resumeWaiting(turn, (body as WaitOver).id);
       return;
     case 'TOO_LATE':
       giveUp(turn, (body as LateBody).id);
@@ -171,6 +240,8 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
     return;
   }
   const { response } = answer;
+  if (call.what === 'masterLease') askItself(turn, advertised(turn, answer));
+  if (call.what === 'stock') stocked(turn, response as TxnResponse | undefined);
   // What the server does by itself it tries again at its own time, but for a lease and for the cache: others wait for them.
   if (response === undefined) {
     if (call.what === 'fill') fillCache(turn);
@@ -179,6 +250,7 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
   }
   if (call.what === 'fill') {
     filled(turn, response as RangeResponse);
+    askItself(turn, shareSeats(turn));
     resumeReaders(turn);
   } else if (call.what === 'lease') {
     leased(turn, response as Extract<KvResponse, { op: 'leaseGrant' }>);
@@ -221,7 +293,10 @@ function hearStream(turn: ServerTurn, said: WatchResponseBody): void {
     forgetCache(turn);
     return;
   }
-  tellWatchers(turn, hearCache(turn, said), kindOfKey);
+  const changes = hearCache(turn, said);
+  tellWatchers(turn, changes, (key) => anyKindOfKey(turn, key));
+  if (changes.some(concernsFairness)) askItself(turn, shareSeats(turn));
+  if (noticeDefinitions(turn, changes)) tendDefinitions(turn);
   resumeReaders(turn);
 }
 

@@ -1,20 +1,22 @@
-import { requirementsOf } from '../../../kube/labelSelectors';
 import type { PersistentVolume } from '../../../kube/storage';
 import { timestamp } from '../../../kube/time';
 import type {
   Condition,
   KubeObject,
   LabelSelector,
+  Labels,
   Pod,
-  ReplicaSet,
   Status,
 } from '../../../kube/types';
 import { atLeastZero } from '../kinds/causes';
+import { labelsText, selectorText } from '../kinds/columns';
+import { valueAt } from '../kinds/definitionKind';
 import type { Kind } from '../kinds/kind';
 import { fieldOf, withField } from '../kinds/kind';
 import type { InFlight } from '../types';
 import { decodeAs } from './decoding';
 import type { ServerTurn } from './etcd';
+import { mergePatched } from './patching';
 import { conflict, invalid, unknownError } from './status';
 
 /** Endpoints beside an object: each writes only its part of it. */
@@ -27,9 +29,18 @@ interface Scale extends KubeObject {
 
 export const SCALE = { apiVersion: 'autoscaling/v1', kind: 'Scale' } as const;
 
+const WORKLOAD = {
+  specReplicasPath: '.spec.replicas',
+  statusReplicasPath: '.status.replicas',
+  labelSelectorPath: '.spec.selector',
+};
+
 /** A workload as its scale endpoint shows it. */
-export function scaleOf(object: KubeObject): Scale {
-  const { metadata, spec, status } = object as ReplicaSet;
+export function scaleOf(object: KubeObject, kind: Kind | null): Scale {
+  const { metadata } = object;
+  const { specReplicasPath, statusReplicasPath, labelSelectorPath } =
+    kind?.custom?.scale ?? WORKLOAD;
+  const selector = labelSelectorPath && valueAt(object, labelSelectorPath);
   const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
   return {
     ...SCALE,
@@ -40,49 +51,57 @@ export function scaleOf(object: KubeObject): Scale {
       resourceVersion,
       creationTimestamp,
     },
-    spec: { replicas: spec.replicas },
-    status: { replicas: status?.replicas ?? 0, selector: written(spec.selector) },
+    spec: { replicas: Number(valueAt(object, specReplicasPath)) || 0 },
+    status: {
+      replicas: Number(valueAt(object, statusReplicasPath)) || 0,
+      ...(Boolean(selector) && {
+        selector: kind?.custom ? String(selector) : written(object, selector as LabelSelector),
+      }),
+    },
   };
 }
 
-/** `app=web,tier in (a,b)`, by the order of the keys (labels.Selector, String). */
-function written(selector: LabelSelector): string {
-  const parts = requirementsOf(selector).map(({ key, operator, values = [] }) => {
-    if (operator === 'Exists') return key;
-    if (operator === 'DoesNotExist') return `!${key}`;
-    const isOne =
-      operator === 'In' && values.length === 1 && selector.matchLabels?.[key] === values[0];
-    return isOne ? `${key}=${values[0]}` : `${key} ${operator.toLowerCase()} (${values.join(',')})`;
-  });
-  return parts.sort().join(',');
+/** That of a ReplicationController is plain labels. */
+function written({ kind }: KubeObject, selector: LabelSelector): string {
+  return kind === 'ReplicationController' ? labelsText(selector as Labels) : selectorText(selector);
 }
 
 /** What a Scale asks of its workload (registry/apps/deployment/storage, scaleUpdatedObjectInfo). */
-export function scaled(wanted: KubeObject, before: KubeObject): KubeObject | Status {
+export function scaled(
+  wanted: KubeObject,
+  before: KubeObject,
+  { custom }: Kind,
+): KubeObject | Status {
   const { spec = {}, metadata } = decodeAs('Scale', wanted).value as Partial<Scale>;
   const { replicas = 0 } = spec;
   const causes = atLeastZero('spec.replicas', replicas);
   if (causes.length > 0) return invalid(SCALE, before.metadata.name, causes);
   const { resourceVersion = '' } = metadata ?? {};
+  const path = (custom?.scale ?? WORKLOAD).specReplicasPath.split('.').slice(1);
+  const patch = path.reduceRight<unknown>((inner, name) => ({ [name]: inner }), replicas);
   return {
-    ...withField(before, 'spec', { ...(before as ReplicaSet).spec, replicas }),
+    ...(mergePatched(before, patch) as KubeObject),
     metadata: { ...before.metadata, resourceVersion },
   };
 }
 
+/** Younger kinds let no metadata at all come with a status. */
+export function writesStatusAlone({ apiVersion }: Kind): boolean {
+  return apiVersion.includes('.') && !/^(networking|apiextensions)\.k8s\.io\//.test(apiVersion);
+}
+
 /** Nothing but the status, and what of the metadata its writers need. */
 export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): KubeObject {
-  const { labels, ownerReferences } = before.metadata;
-  const { labels: _, ownerReferences: __, ...metadata } = wanted.metadata;
-  // Old kubelets corrupt owners; a controller never means to change labels (deployment/strategy.go, pod/strategy.go).
-  const kept =
-    kind.kind === 'Node'
+  if (kind.custom) return withField(before, 'status', fieldOf(wanted, 'status'));
+  // Old kubelets corrupt owners; a controller never means to change labels (pod/strategy.go, deployment/strategy.go).
+  const fixed = kind.type === 'Pod' ? 'ownerReferences' : 'labels';
+  const { [fixed]: asked, ...metadata } = wanted.metadata;
+  const old = before.metadata[fixed];
+  const kept = writesStatusAlone(kind)
+    ? before.metadata
+    : asked === old || !['Pod', 'Deployment'].includes(kind.type)
       ? wanted.metadata
-      : {
-          ...metadata,
-          ...(labels !== undefined && { labels }),
-          ...(ownerReferences !== undefined && { ownerReferences }),
-        };
+      : { ...metadata, ...(old !== undefined && { [fixed]: old }) };
   const status = fieldOf(wanted, 'status') ?? {};
   const { qosClass } = (fieldOf(before, 'status') ?? {}) as Pod['status'];
   return {
@@ -102,7 +121,7 @@ export function withPhaseTime(
   object: KubeObject,
   before: KubeObject,
 ): KubeObject {
-  if (object.kind !== 'PersistentVolume') return object;
+  if (object.kind !== 'PersistentVolume' || object.apiVersion !== 'v1') return object;
   const [{ status = {} }, { status: old = {} }] = [
     object as PersistentVolume,
     before as PersistentVolume,

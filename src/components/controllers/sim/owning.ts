@@ -3,6 +3,8 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
+import type { ResourceQuota } from '../../../kube/quotas';
+import { RBAC, type Role } from '../../../kube/rbac';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
   Deployment,
@@ -29,7 +31,11 @@ interface Kinds {
   readonly nodes: Node;
   readonly leases: Lease;
   readonly namespaces: Namespace;
+  readonly serviceaccounts: KubeObject;
+  readonly configmaps: KubeObject & { readonly data?: object };
+  readonly clusterroles: Role;
   readonly poddisruptionbudgets: PodDisruptionBudget;
+  readonly resourcequotas: ResourceQuota;
   readonly persistentvolumes: PersistentVolume;
   readonly persistentvolumeclaims: PersistentVolumeClaim;
   readonly storageclasses: StorageClass;
@@ -48,7 +54,11 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
     namespace: 'kube-node-lease',
   },
   namespaces: { apiVersion: 'v1', resource: 'namespaces' },
+  serviceaccounts: { apiVersion: 'v1', resource: 'serviceaccounts' },
+  configmaps: { apiVersion: 'v1', resource: 'configmaps' },
+  clusterroles: { apiVersion: `${RBAC}/v1`, resource: 'clusterroles' },
   poddisruptionbudgets: { apiVersion: 'policy/v1', resource: 'poddisruptionbudgets' },
+  resourcequotas: { apiVersion: 'v1', resource: 'resourcequotas' },
   persistentvolumes: { apiVersion: 'v1', resource: 'persistentvolumes' },
   persistentvolumeclaims: { apiVersion: 'v1', resource: 'persistentvolumeclaims' },
   storageclasses: { apiVersion: 'storage.k8s.io/v1', resource: 'storageclasses' },

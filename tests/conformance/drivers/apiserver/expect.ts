@@ -1,5 +1,5 @@
 import type { ApiResponse, WatchedChange } from '../../../../src/kube/api';
-import type { KubeList, Status } from '../../../../src/kube/types';
+import type { KubeList, KubeObject, Status } from '../../../../src/kube/types';
 import type { CaseFailure } from '../types';
 
 /** What the vectors' README says of `expect`: every field that is given must hold. */
@@ -15,9 +15,11 @@ export interface Expected {
   readonly object?: object;
   readonly absent?: readonly string[];
   readonly warning?: string;
+  readonly warnings?: readonly string[];
   readonly itemNames?: readonly string[];
   readonly remainingItemCount?: number;
   readonly continueSet?: boolean;
+  readonly managers?: readonly unknown[];
   readonly events?: readonly object[];
   readonly table?: {
     readonly columns: readonly (readonly [string, string, number])[];
@@ -80,10 +82,21 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
     ['object', heard.body],
     ['absent', heard.body, expect.absent?.every((path) => !has(heard.body, path.split('.')))],
     ['warning', heard.warnings, heard.warnings?.includes(expect.warning ?? '')],
+    ['warnings', heard.warnings ?? []],
     ['itemNames', list?.items?.map(({ metadata }) => metadata.name)],
     ['remainingItemCount', list?.metadata?.remainingItemCount],
     ['continueSet', (list?.metadata?.continue ?? '') !== ''],
     ['events', heard.events],
+    [
+      'managers',
+      (heard.body as KubeObject | null)?.metadata?.managedFields?.map(
+        ({ manager, operation, fieldsV1 }) => [
+          manager,
+          operation,
+          Object.keys(fieldsV1['f:data'] ?? fieldsV1['f:spec'] ?? {}),
+        ],
+      ),
+    ],
     [
       'table',
       {

@@ -14,6 +14,8 @@ interface Asked {
   readonly raw?: string;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
+  /** The Authorization header, in place of the case's user; null = none. */
+  readonly auth?: string | null;
   readonly watch?: boolean;
 }
 interface Step {
@@ -23,7 +25,7 @@ interface Step {
 }
 interface ApiCase extends Step {
   readonly server?: { readonly flags?: Readonly<Record<string, string>> };
-  readonly user?: object;
+  readonly user?: { readonly name: string; readonly groups: string[] };
   readonly objects?: readonly KubeObject[];
   readonly steps?: readonly Step[];
 }
@@ -31,11 +33,15 @@ interface ApiCase extends Step {
 /** Files whose rules are modelled. */
 const TOPICS = new Set([
   'admission',
+  'apply',
+  'authn',
+  'authz',
   'cors',
   'crud',
   'defaulting',
   'eviction',
   'list',
+  'pod-security',
   'validation',
 ]);
 
@@ -49,11 +55,13 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   // The files follow the README's format.
   const { objects = [], steps, server, ...only } = testCase as unknown as ApiCase;
   const cluster = bareCluster(server?.flags ?? {});
-  for (const object of objects) if (object.kind !== 'ServiceAccount') put(cluster, object);
+  for (const object of objects) put(cluster, object);
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
+    // Rights are read from the cache, which hears of a write a moment after its writer.
+    cluster.for(0.02);
     const path = request.path.replace('$continue', encodeURIComponent(token));
-    const answer = ask(cluster, { ...request, path });
+    const answer = ask(cluster, { ...request, path }, only.user);
     const failure = unmet(newest(expect, later?.expect), answer);
     if (failure !== null)
       return { ...failure, message: `${request.verb} ${path}: ${failure.message}` };
@@ -62,16 +70,27 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   return null;
 }
 
-function ask(cluster: KubeCluster, { verb, path, body, raw, ...asked }: Asked): Heard {
+function ask(
+  cluster: KubeCluster,
+  { verb, path, body, raw, auth, ...asked }: Asked,
+  user: ApiCase['user'],
+): Heard {
   const headers = Object.entries(asked.headers ?? {}).map(([name, value]) => [
     name.toLowerCase(),
     value,
   ]);
   const type = asked.contentType ?? 'application/json';
-  const answer = cluster.ask(verb, path, raw ?? body, {
-    ...Object.fromEntries(headers),
-    'content-type': type,
-  });
+  const answer = cluster.ask(
+    verb,
+    path,
+    raw ?? body,
+    {
+      ...Object.fromEntries(headers),
+      ...(auth && { authorization: auth }),
+      'content-type': type,
+    },
+    auth === undefined ? user && { user: user.name, groups: user.groups } : { anonymous: true },
+  );
   if (asked.watch !== true) return { ...answer, events: [] };
   const heard = () =>
     cluster.events
@@ -132,22 +151,8 @@ function bareCluster(flags: object): KubeCluster {
 
 /** What a case needs that is not modelled; '' = nothing. */
 function lacks(testCase: Record<string, unknown>): string {
-  const {
-    name,
-    server,
-    user,
-    objects = [],
-    request,
-    steps,
-  } = testCase as unknown as ApiCase & {
-    readonly name: string;
-  };
-  const flags = server?.flags ?? {};
-  if (flags['disable-admission-plugins'] !== undefined) return 'flags';
-  if (name.startsWith('serviceaccount')) return 'ServiceAccount';
-  if (user !== undefined) return 'authorization';
-  for (const { kind } of objects)
-    if (kind !== 'ServiceAccount' && !KINDS.some((one) => one.kind === kind)) return kind;
+  const { objects = [], request, steps } = testCase as unknown as ApiCase;
+  for (const { kind } of objects) if (!KINDS.some((one) => one.kind === kind)) return kind;
   for (const one of steps?.map((step) => step.request) ?? [request]) {
     const missing = missingIn(one);
     if (missing !== '') return missing;
@@ -159,10 +164,16 @@ function lacks(testCase: Record<string, unknown>): string {
 }
 
 function missingIn({ body }: Asked): string {
-  const { kind, spec } = (body ?? {}) as { readonly kind?: string; readonly spec?: object };
-  if (spec !== undefined && 'runtimeClassName' in spec) return 'RuntimeClass';
+  const { kind } = (body ?? {}) as { readonly kind?: string };
   const isOther = kind === undefined || OTHERS.has(kind) || KINDS.some((one) => one.kind === kind);
   return isOther ? '' : kind;
 }
 /** Bodies that are no stored objects. */
-const OTHERS = new Set(['Binding', 'DeleteOptions', 'Eviction', 'Scale']);
+const OTHERS = new Set([
+  'Binding',
+  'ComponentStatus',
+  'DeleteOptions',
+  'Eviction',
+  'Scale',
+  'TokenRequest',
+]);

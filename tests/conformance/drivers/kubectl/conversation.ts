@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
@@ -26,21 +26,49 @@ export interface Step {
 }
 export type Said = Pick<Step, 'stdout' | 'stderr' | 'exit'>;
 
+/** The recorded server let everybody read these paths, as OpenShift's builds do; upstream's 1.34.3 does not. */
+const WELL_KNOWN = [
+  {
+    kind: 'ClusterRole',
+    rules: [{ verbs: ['get'], nonResourceURLs: ['/.well-known', '/.well-known/*'] }],
+  },
+  {
+    kind: 'ClusterRoleBinding',
+    roleRef: { kind: 'ClusterRole', name: 'well-known' },
+    subjects: [{ kind: 'Group', name: 'system:authenticated' }],
+  },
+].map((one) => ({
+  ...one,
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  metadata: { name: 'well-known' } as KubeObject['metadata'],
+}));
+
 /** kubectl and a fresh simulated cluster, command after command. */
 export class Conversation {
   private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
+  /** The one that was printed last: the recordings say `<token>` for it. */
+  private token = '';
 
   private constructor(
     private readonly session: Session,
     private readonly pace: PatientPace,
-    private readonly kubectl: string,
+    clients: readonly string[],
   ) {
     mkdirSync(join(this.folder, 'home'));
-    writeFileSync(join(this.folder, 'home', 'config'), kubeconfigOf(session));
+    // Beside a kubectl that will do there may lie a helm that will not.
+    for (const path of clients)
+      symlinkSync(resolve(path), join(this.folder, 'home', basename(path)));
+    writeFileSync(
+      join(this.folder, 'home', 'config'),
+      kubeconfigOf({ ...session, token: 'tok-admin' }),
+    );
   }
 
   /** With the objects that the recording began with. */
-  static async open(setup: readonly KubeObject[], kubectl: string): Promise<Conversation> {
+  static async open(
+    setup: readonly KubeObject[],
+    clients: readonly string[],
+  ): Promise<Conversation> {
     const pace = new PatientPace();
     const session = await openSession({
       document: documentOf(setup),
@@ -54,8 +82,9 @@ export class Conversation {
       onSent: () => pace.hearSent(),
     });
     if ('taken' in session) throw new Error('any free port will do');
-    const conversation = new Conversation(session, pace, kubectl);
-    for (const object of setup) if (object.kind !== 'Node') await conversation.create(object);
+    const conversation = new Conversation(session, pace, clients);
+    for (const object of [...WELL_KNOWN, ...setup])
+      if (object.kind !== 'Node') await conversation.create(object);
     return conversation;
   }
 
@@ -83,7 +112,7 @@ export class Conversation {
       (resolve) => {
         const lose = () => resolve({ code: 0, body: { message: 'no answer' } });
         live.request(
-          { do: 'request', method: 'POST', path, body: object, headers: {} },
+          { do: 'request', method: 'POST', path, body: object, headers: { 'user-agent': '' } },
           { hearAnswer: resolve, hearStream: () => {}, lose },
         );
         this.pace.stir();
@@ -99,6 +128,11 @@ export class Conversation {
     if (words !== '') {
       const seconds = { 'half a': 0.5, one: 1, two: 2 }[words] ?? 1;
       runTo(live, live.now + seconds * SECOND);
+      return;
+    }
+    // Refusals never come to rest: by the ages in the recordings, they went on after about a second.
+    if (wait.endsWith('reported the refusal')) {
+      runTo(live, live.now + SECOND);
       return;
     }
     const end = live.now + LONGEST;
@@ -117,10 +151,10 @@ export class Conversation {
     const { live } = this.session;
     runTo(live, live.now + START);
     const home = join(this.folder, 'home');
-    const child = spawn('bash', ['-c', step.run], {
+    const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
       env: {
-        PATH: [dirname(this.kubectl), process.env.PATH].join(delimiter),
+        PATH: [home, process.env.PATH].join(delimiter),
         HOME: home,
         KUBECONFIG: join(home, 'config'),
         TZ: 'UTC',
@@ -163,6 +197,10 @@ export class Conversation {
     }
     const exit = await ended;
     clearTimeout(limit);
+    said.stdout = said.stdout.replace(/^eyJ[\w-]+\.[\w-]+\.[\w-]+/, (token) => {
+      this.token = token;
+      return '<token>';
+    });
     this.pace.commands -= 1;
     return { ...said, exit: step.exit === null ? null : exit, meanwhile };
   }
@@ -286,6 +324,6 @@ function documentOf(setup: readonly KubeObject[]): object {
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
     start: `${start.slice(0, 19)}Z`,
-    cluster: { nodes },
+    cluster: { nodes, apiserver: { tokens: 'tok-admin,admin,uid-admin,system:masters' } },
   };
 }

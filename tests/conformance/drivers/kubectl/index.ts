@@ -1,57 +1,41 @@
 import { KINDS as SERVED } from '../../../../src/components/apiserver/kinds';
 import type { KubeObject } from '../../../../src/kube/types';
-import { findKubectl } from '../../../support/kubectl';
+import { findHelm, findKubectl } from '../../../support/kubectl';
 import type { CaseFailure, Driver } from '../types';
 import { isSame, mannerOf, plain } from './compare';
 import { Conversation, type Said, type Step } from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
-/** Kinds that are not served yet, by what one types for them. */
+/** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
   ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
-  CustomResourceDefinition: 'crds?|customresourcedefinitions?',
   DaemonSet: 'ds|daemonsets?',
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
-  Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
-  ResourceQuota: 'quota|resourcequotas?',
-  Role: '(?:cluster)?role(?:binding)?s?',
-  Secret: 'secrets?',
-  ServiceAccount: 'sa|serviceaccounts?|token',
   StatefulSet: 'sts|statefulsets?',
 };
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
-  'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
-  authorization: /--as[= ]|kubectl auth |--token=/,
-  'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
   EndpointSlice: /^Endpoints: /m,
-  'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) /,
+  'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
+  'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
-  helm: /\bhelm /,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
   'a kubelet in the recording':
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
-  PodSecurity: /PodSecurity\b/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
-  'server-side apply': /--server-side/,
-  'field managers': /managedFields:/,
-  ServiceAccount: /kube-root-ca\.crt +1/,
 };
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
 const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'DaemonSet', 'Job', 'StatefulSet']);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
-
-/** What these leave undone, everything behind it would show. */
-const LASTING: ReadonlySet<string> = new Set(['helm', 'PodSecurity', 'server-side apply']);
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
@@ -63,6 +47,8 @@ function missingIn({
   stdin = '',
   meanwhile = [],
 }: Step) {
+  // What is refused needs no controller.
+  if (stdout === '' && / is invalid: /.test(stderr)) return '';
   const written = [...Object.values(files), stdin].join('\n');
   for (const [, kind = ''] of written.matchAll(/(?<![\w.])"?kind"?: ?"?([A-Z]\w+)/g))
     if (kind in OTHER_KINDS) return kind;
@@ -90,23 +76,25 @@ export function isRecording(file: unknown): file is Recording {
 /** Plays the steps of one conversation, one after the other, against one simulated cluster. */
 export function kubectlDriver(file: Recording): Driver {
   const { setup, steps } = file;
-  const kubectl = findKubectl();
+  const needsHelm = steps.some(({ run }) => run.startsWith('helm '));
+  const clients = [findKubectl(), ...(needsHelm ? [findHelm()] : [])];
+  const absent = clients.find((one) => 'missing' in one);
+  const paths = clients.flatMap((one) => ('path' in one ? one.path : []));
   const unknown = setup.map(({ kind }) => kind).find((kind) => !KINDS.has(kind));
   let conversation: Promise<Conversation> | null = null;
   let next = 0;
 
   const lacks = (step: Step) => {
-    if ('missing' in kubectl) return kubectl.missing;
+    if (absent !== undefined) return absent.missing;
     if (unknown !== undefined) return unknown;
     const before = steps.slice(0, steps.indexOf(step)).map(missingIn);
-    const isUndone = (name: string) =>
-      LASTING.has(name) || (MAKE_PODS.has(name) && LISTS_PODS.test(step.run));
+    const isUndone = (name: string) => MAKE_PODS.has(name) && LISTS_PODS.test(step.run);
     return before.find(isUndone) ?? missingIn(step);
   };
 
   async function play(step: Step): Promise<CaseFailure | null> {
-    if ('missing' in kubectl) throw new Error(kubectl.missing);
-    conversation ??= Conversation.open(setup, kubectl.path);
+    if (absent !== undefined) throw new Error(absent.missing);
+    conversation ??= Conversation.open(setup, paths);
     const talk = await conversation;
     // What is not compared happens all the same: later steps build on it.
     for (; next < steps.indexOf(step); next += 1) await talk.play(steps[next] as Step);

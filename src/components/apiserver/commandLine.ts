@@ -1,0 +1,103 @@
+import * as v from 'valibot';
+import { suggestion } from '../suggest';
+
+/** How documents and verbs write an API server's flags and files. */
+
+/** Every page knows these names; their records in `flags.ts` are fetched with a cluster. */
+export const FLAG_NAMES = [
+  'enable-admission-plugins',
+  'disable-admission-plugins',
+  'allow-privileged',
+  'authorization-mode',
+  'anonymous-auth',
+  'token-auth-file',
+  'cors-allowed-origins',
+  'advertise-address',
+  'bind-address',
+  'endpoint-reconciler-type',
+  'apiserver-count',
+  'service-cluster-ip-range',
+  'tls-cert-file',
+  'tls-private-key-file',
+  'cert-dir',
+  'enable-priority-and-fairness',
+  'max-requests-inflight',
+  'max-mutating-requests-inflight',
+  'request-timeout',
+  'audit-policy-file',
+  'audit-log-path',
+] as const;
+export type FlagName = (typeof FLAG_NAMES)[number];
+
+/** A command line: what stands behind each `--name=`. */
+export type Flags = { readonly [N in FlagName]?: string };
+/** null takes a flag off the command line. */
+export type FlagChanges = { readonly [N in FlagName]?: string | null };
+
+const text = v.pipe(v.string(), v.maxLength(2_000));
+
+/** Whether a value makes sense is for the server to say, when it starts. */
+export const flagChanges = v.record(
+  v.picklist(
+    FLAG_NAMES,
+    ({ input }) => `no such flag is modelled: ${suggestion(String(input), FLAG_NAMES)}`,
+  ),
+  v.pipe(
+    v.union(
+      [text, v.number(), v.boolean(), v.array(text), v.null()],
+      'write a value, a list, or null to leave the flag out',
+    ),
+    v.transform((value) => (value === null ? null : String(value))),
+  ),
+);
+
+export const tokenFile = v.pipe(
+  v.string('write the lines of the file: token,user,uid,"group1,group2"'),
+  v.maxLength(20_000),
+);
+
+const names = v.optional(v.array(text));
+const omitStages = v.optional(
+  v.array(v.picklist(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])),
+);
+export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
+
+/** A real Policy of audit.k8s.io can be pasted. The first rule that fits a request holds. */
+export const auditPolicy = v.strictObject({
+  apiVersion: v.optional(v.literal('audit.k8s.io/v1')),
+  kind: v.optional(v.literal('Policy')),
+  omitStages,
+  rules: v.pipe(
+    v.array(
+      v.strictObject({
+        level: v.picklist(AUDIT_LEVELS, `write one of ${AUDIT_LEVELS.join(', ')}`),
+        users: names,
+        userGroups: names,
+        verbs: names,
+        namespaces: names,
+        resources: v.optional(
+          v.array(
+            v.strictObject({ group: v.optional(text), resources: names, resourceNames: names }),
+          ),
+        ),
+        nonResourceURLs: names,
+        omitStages,
+      }),
+    ),
+    v.minLength(1, 'write at least one rule, such as { level: Metadata }'),
+  ),
+});
+export type AuditPolicy = v.InferOutput<typeof auditPolicy>;
+export type AuditRule = AuditPolicy['rules'][number];
+
+/** Whoever writes one of these files wants it to be read. */
+export const READ_TOKENS = { 'token-auth-file': '/etc/kubernetes/tokens.csv' };
+export const READ_POLICY = {
+  'audit-policy-file': '/etc/kubernetes/audit-policy.yaml',
+  'audit-log-path': '/var/log/kubernetes/audit/audit.log',
+};
+
+export function changed(flags: Flags, changes: FlagChanges): Flags {
+  const all = Object.entries({ ...flags, ...changes });
+  return Object.fromEntries(all.filter(([, value]) => value !== null));
+}
