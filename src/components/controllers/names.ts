@@ -25,6 +25,8 @@ export const controllersNames: Names = {
     'emptied',
     'tooFewReplicas',
     'tooManyReplicas',
+    'daemonsMissing',
+    'daemonsDismissed',
     'adopted',
     'collected',
     'hashCollision',

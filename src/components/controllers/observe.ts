@@ -23,6 +23,16 @@ const TOLD: readonly (readonly [
     'decision',
     ({ replicaSet, pods }) => `${nameOf(replicaSet)} −${listed(pods)}`,
   ],
+  [
+    'daemonsMissing',
+    'decision',
+    ({ daemonSet, nodes }) => `${nameOf(daemonSet)} wants a pod on ${listed(nodes, 'nodes')}`,
+  ],
+  [
+    'daemonsDismissed',
+    'decision',
+    ({ daemonSet, pods }) => `${nameOf(daemonSet)} −${listed(pods)}`,
+  ],
   ['collected', 'decision', ({ object }) => `${nameOf(object)} has lost its owner`],
   ['adopted', 'decision', ({ object, owner }) => `${nameOf(owner)} adopts ${nameOf(object)}`],
   [
@@ -46,9 +56,9 @@ function nameOf(key: unknown): string {
   return String(key).split('/').at(-1) ?? '';
 }
 
-function listed(names: unknown): string {
+function listed(names: unknown, what = 'pods'): string {
   const [first = '', ...more] = names as readonly string[];
-  return more.length === 0 ? first : `${more.length + 1} pods`;
+  return more.length === 0 ? first : `${more.length + 1} ${what}`;
 }
 
 function describe(event: SimEvent): Described {

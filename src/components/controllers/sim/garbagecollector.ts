@@ -48,6 +48,8 @@ const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
+  DaemonSet: 'daemonsets',
+  ControllerRevision: 'controllerrevisions',
   PodDisruptionBudget: 'poddisruptionbudgets',
   PersistentVolumeClaim: 'persistentvolumeclaims',
   ...OF_CLUSTER,

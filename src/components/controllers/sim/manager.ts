@@ -13,6 +13,7 @@ import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
+import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
 import { ephemeralVolumeController } from './ephemeral';
@@ -44,6 +45,7 @@ import { taintEvictionController } from './tainteviction';
 const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  daemonSetController,
   nodeLifecycleController,
   taintEvictionController,
   garbageCollector,

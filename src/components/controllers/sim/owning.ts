@@ -5,6 +5,8 @@ import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
+  ControllerRevision,
+  DaemonSet,
   Deployment,
   KubeObject,
   LabelSelector,
@@ -26,6 +28,8 @@ interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
   readonly deployments: Deployment;
+  readonly daemonsets: DaemonSet;
+  readonly controllerrevisions: ControllerRevision;
   readonly nodes: Node;
   readonly leases: Lease;
   readonly namespaces: Namespace;
@@ -41,6 +45,8 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
+  daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
+  controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
   leases: {
     apiVersion: 'coordination.k8s.io/v1',

@@ -1,4 +1,9 @@
 import {
+  boundsOf,
+  countUnavailable,
+  fitOf,
+} from '../../../../src/components/controllers/sim/daemonset/posts';
+import {
   type Clock,
   conditionOf,
   isComplete,
@@ -72,6 +77,7 @@ import {
 import { parseTime } from '../../../../src/kube/time';
 import type {
   Condition,
+  DaemonSet,
   Deployment,
   Lease,
   Node,
@@ -205,6 +211,47 @@ function run<T>(sync: Sync<T>, onBatch: (size: number) => void): T {
 }
 
 export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
+  nodeShouldRunDaemonPod: ({
+    podSpec: { nodeAffinityIn, ...spec },
+    node: { taints, ...metadata },
+  }) => {
+    const matchExpressions = Object.entries(nodeAffinityIn ?? {}).map(([key, values]) => ({
+      key,
+      operator: 'In',
+      values,
+    }));
+    const nodeAffinity = {
+      requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] },
+    };
+    return fitOf({ ...spec, ...(nodeAffinityIn && { affinity: { nodeAffinity } }) }, {
+      metadata,
+      spec: { taints },
+    } as Node);
+  },
+  unavailableNumbers: ({ nodes, ...rollingUpdate }) => {
+    const set = {
+      metadata: {},
+      spec: { updateStrategy: { type: 'RollingUpdate', rollingUpdate } },
+    } as DaemonSet;
+    const posts = (nodes as string[]).map((state, i) => {
+      const metadata = state === 'terminating' ? { deletionTimestamp: '2026-01-01T00:00:00Z' } : {};
+      const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+      // A node without a pod and one with a pod that is not ready count alike.
+      const pods = ['ready', 'terminating'].includes(state)
+        ? [{ metadata, status } as unknown as Pod]
+        : [];
+      return {
+        node: `node-${i}`,
+        isGone: false,
+        shouldRun: true,
+        shouldContinueRunning: true,
+        pods,
+      };
+    });
+    const { surge, unavailable } = boundsOf(set, posts.length);
+    const numUnavailable = countUnavailable({ set, posts, hash: '', now: 0, epoch: 0 });
+    return { maxSurge: surge, maxUnavailable: unavailable, numUnavailable };
+  },
   rateLimiter: ({ limiter, ops }) => {
     let queue = workQueue(limiterOf(limiter));
     return (ops as string[]).map((op) => {

@@ -65,6 +65,7 @@ interface ExpectedEvent {
 
 /** Controllers by their names in the vectors, with those that have to run beside them while they settle. */
 export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
+  daemonset: ['daemonset-controller'],
   deployment: ['deployment-controller', 'replicaset-controller'],
   garbagecollector: ['garbage-collector-controller'],
   namespace: ['namespace-controller'],

@@ -101,7 +101,7 @@ function isName({ key, operator }: Requirement): boolean {
 }
 
 /** Whether a node meets a pod's `nodeSelector` and the affinity that it requires. */
-export function isWanted({ spec }: Pod, node: Node): boolean {
+export function isWanted({ spec }: Pick<Pod, 'spec'>, node: Node): boolean {
   const { labels = {} } = node.metadata;
   const selected = Object.entries(spec.nodeSelector ?? {});
   return (
