@@ -6,18 +6,46 @@ import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
 import type { KvRequest, LocalRequest } from '../etcd/kv/types';
+import type { FlagValues } from './flags';
 import type { Kind } from './kinds/kind';
+import type { Flags } from './verbs';
 
 /** An API server: the only one that talks to etcd, and the only one that everybody else talks to. */
 
 export interface ApiServerSpec {
   /** Short names; all of them work at once. */
   readonly names: readonly string[];
+  /** In the same order. */
+  readonly machines: readonly Machine[];
+}
+
+/** What a server finds when it starts. */
+export interface Machine {
+  readonly address: string;
+  readonly flags: Flags;
+  /** The file that --token-auth-file names, wherever that is; null = there is none. */
+  readonly tokens: string | null;
+}
+
+/** What it has made of that: flags under their real names, and the files that it has read. */
+export interface Options extends FlagValues {
+  readonly tokens: readonly TokenUser[];
+}
+export interface TokenUser {
+  readonly token: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly groups: readonly string[];
 }
 
 export interface ApiServerState extends ProcessState {
   readonly name: string;
   readonly release: Release;
+  readonly machine: Machine;
+  /** The same object from one start to the next. */
+  readonly options: Options;
+  /** Its last words, and how often in a row it has not started; null = it has. */
+  readonly failure: { readonly why: string; readonly times: number } | null;
   readonly etcd: EtcdConnection;
   readonly cache: WatchCache;
   /** In the order in which they came. */
@@ -31,6 +59,8 @@ export interface ApiServerState extends ProcessState {
   readonly compactor: Compactor;
   /** How many of the objects that it looks after itself it has seen to. */
   readonly founded: number;
+  /** It looks over the objects of `stock.ts` as soon as its cache has this revision. */
+  readonly stocking: number | 'paused' | 'done';
   /** It has seen to all of them once: clients are let in. */
   readonly isServing: boolean;
 }
@@ -86,6 +116,7 @@ export type EtcdPurpose =
   | 'write'
   | 'lease'
   | 'fill'
+  | 'stock'
   | 'compactor'
   | 'compaction';
 
@@ -96,6 +127,8 @@ export interface WatchCache {
   /** Of the store: everything up to it is in the cache. */
   readonly revision: number;
   readonly objects: SortedMap<KubeObject>;
+  /** Keys of objects by whom they concern: see `access/relations.ts`. */
+  readonly relations: SortedMap<string>;
   /** The newest changes, for whoever wants to go on from an older revision. */
   readonly window: AppendList<CacheChange>;
   /** Nothing older than this can be watched from. */
@@ -113,6 +146,7 @@ export interface CacheChange {
 
 /** Stages of a request, in their order: the states of `requestChart`. */
 export type Stage =
+  | 'cors'
   | 'authentication'
   | 'audit'
   | 'impersonation'
@@ -157,7 +191,35 @@ export interface RequestInfo {
 
 export interface User {
   readonly name: string;
+  readonly uid?: string;
+  readonly extra?: Readonly<Record<string, readonly string[]>>;
   readonly groups: readonly string[];
+}
+
+/** What authentication has found. */
+export interface Identity {
+  /** What was shown; of a token, where it was looked for. */
+  readonly by: 'certificate' | 'token file' | 'service account' | 'nothing';
+  /** null = nobody: 401. */
+  readonly user: User | null;
+  /** Why a token is no good. It goes into the server's log, never to the client. */
+  readonly error: string;
+  readonly audiences?: readonly string[];
+}
+
+/** What somebody wants to do, as authorizers are asked it (authorization/authorizer, Attributes). */
+export interface Attributes extends Omit<RequestInfo, 'verb' | 'query' | 'version'> {
+  readonly verb: string;
+  readonly fieldSelector?: string;
+}
+
+/** What one mode of authorization has said. None of them forbids: it allows, or leaves it to the next. */
+export interface Decision {
+  /** `Node`, `RBAC`, `AlwaysAllow`, `AlwaysDeny`; `system:masters` for that group, about which no mode is asked. */
+  readonly mode: string;
+  readonly isAllowed: boolean;
+  /** Verbatim; '' = it gives none. */
+  readonly reason: string;
 }
 
 export interface InFlight {
@@ -165,8 +227,13 @@ export interface InFlight {
   readonly since: Micros;
   readonly stage: Stage;
   readonly info: RequestInfo;
-  /** null before authentication. */
+  /** Of its answer, whatever that will be. */
+  readonly headers?: Readonly<Record<string, string>>;
+  /** As whom it is judged: after impersonation another one than its `identity`. null before authentication. */
   readonly user: User | null;
+  readonly identity?: Identity;
+  /** Of authorization, or of an impersonation that was refused, in the order of the modes. */
+  readonly decisions?: readonly Decision[];
   /** null before routing, and for paths that are no resource. */
   readonly kind: Kind | null;
   /** What the body says; from mutation on what shall be stored, null = nothing any more. */
@@ -177,13 +244,44 @@ export interface InFlight {
   readonly isCurrent: boolean;
   /** The namespace as etcd has it, where the cache did not know it; null = not asked for. */
   readonly namespace: { readonly found: KubeObject | null } | null;
-  /** Of an eviction: what the server has last answered itself about the pod's budget. */
-  readonly budget?: Reply;
+  /** The body as it was decoded: each try begins with it. */
+  readonly sent: KubeObject | null;
+  /** What this try has made of the object, step by step. */
+  readonly mutations: readonly Mutation[];
+  /** The admission plugin that has refused it; '' = none. */
+  readonly refusedBy: string;
+  /** What stages and plugins have to tell the audit log. */
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly paused: Paused | null;
+  /** Id of the server's own request or timer that it waits for, '' = none; how many it has had; the last answer. */
+  readonly awaits: string;
+  readonly waits: number;
+  readonly heard: Reply | undefined;
+  /** An answer that holds if etcd has what the cache had. */
+  readonly unconfirmed: Reply | null;
   /** The revision that its answer must have seen; null = not known yet. */
   readonly revision: number | null;
   /** How often it was written in vain, because somebody else was quicker. */
   readonly tries: number;
   readonly warnings: readonly string[];
+}
+
+export interface Mutation {
+  /** `request` (the body, or the patched object), `defaults`, a plugin, a webhook, `strategy`. */
+  readonly by: string;
+  readonly object: KubeObject;
+}
+
+/** Where admission stands while one of its plugins waits. */
+interface Paused {
+  readonly plugin: string;
+  /** Its place among those that are asked. */
+  readonly at: number;
+  readonly object: KubeObject | null;
+  /** By plugin. */
+  readonly memos: Readonly<Record<string, unknown>>;
+  /** `repeated` = the first of two. */
+  readonly round: 'only' | 'repeated' | 'second';
 }
 
 /** An answer, or a refusal: then the body is a Status. */
@@ -204,7 +302,7 @@ export type Verdict =
       /** What the server asks itself for it. */
       readonly requests?: readonly ApiRequest[];
     }
-  | { readonly event: 'ANSWERED'; readonly reply: Reply };
+  | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlight };
 
 export interface Watcher {
   /** Of its request. */

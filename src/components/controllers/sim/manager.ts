@@ -14,6 +14,7 @@ import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
 import { daemonSetController } from './daemonset';
+import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
 import { ephemeralVolumeController } from './ephemeral';
@@ -51,6 +52,9 @@ const CONTROLLERS: readonly Controller[] = [
   garbageCollector,
   podGarbageCollector,
   namespaceController,
+  serviceAccountController,
+  rootCaPublisher,
+  roleAggregation,
   disruptionController,
   volumeBinder,
   claimProtection,
