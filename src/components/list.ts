@@ -9,6 +9,7 @@ import { clientSeen } from './client/observe';
 import type { ClientView } from './client/types';
 import { clientVerbs } from './client/verbs';
 import type { Answers, Found, Moment, Names, Parts, Seen, SimPart } from './contract';
+import type { OwnersView } from './controllers/inquiries';
 import { controllersNames } from './controllers/names';
 import { controllersSeen } from './controllers/observe';
 import type { ControllersView } from './controllers/types';
@@ -17,6 +18,7 @@ import { etcdNames } from './etcd/names';
 import { etcdSeen } from './etcd/observe';
 import type { ElectionView, LampView, MemberView } from './etcd/types';
 import { etcdVerbs } from './etcd/verbs';
+import type { CopiesView } from './kubectl/inquiries';
 import { kubectlNames } from './kubectl/names';
 import { kubectlSeen } from './kubectl/observe';
 import type { KubectlView } from './kubectl/types';
@@ -72,7 +74,7 @@ const LINES = [
     isIn: isKubernetes,
     seen: controllersSeen,
     part: async () => (await import('./controllers/part')).controllers,
-    answers: null,
+    answers: async () => (await import('./controllers/inquiries')).answers,
   },
   {
     isIn: isKubernetes,
@@ -84,7 +86,7 @@ const LINES = [
     isIn: isKubernetes,
     seen: kubectlSeen,
     part: async () => (await import('./kubectl/part')).kubectl,
-    answers: null,
+    answers: async () => (await import('./kubectl/inquiries')).answers,
   },
   {
     isIn: ({ lab }) => lab !== null,
@@ -289,6 +291,8 @@ export type ViewObject =
   | SchedulerView
   | PlacementView
   | ControllersView
+  | OwnersView
+  | CopiesView
   | KubeletView
   | KubectlView;
 

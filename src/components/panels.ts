@@ -1,8 +1,9 @@
 import type { ComponentType } from 'react';
 import { cluster, map } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
-import { replicas, rollout } from './controllers/page/panels';
+import { owners, ownersPicture, replicas, rollout } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
+import { copies, copiesPicture } from './kubectl/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
@@ -12,12 +13,33 @@ import { board, picture, placement } from './scheduler/page/panels';
  * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;
  * the code of a panel is fetched when it is shown.
  */
-export const PANELS = [cluster, raft, network, laboratory, store, latency, board, picture] as const;
+export const PANELS = [
+  cluster,
+  raft,
+  network,
+  laboratory,
+  store,
+  latency,
+  board,
+  picture,
+  ownersPicture,
+  copiesPicture,
+] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];
 
 /** Every drawing that a lesson can be told on; its code is fetched with the lesson. */
-export const FIGURES = [ring, revisions, stores, map, replicas, rollout, placement] as const;
+export const FIGURES = [
+  ring,
+  revisions,
+  stores,
+  map,
+  replicas,
+  rollout,
+  placement,
+  owners,
+  copies,
+] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];
 

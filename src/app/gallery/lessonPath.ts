@@ -20,7 +20,7 @@ export const PATH: readonly Chapter[] = [
       en: 'You say what you want; Kubernetes keeps making it true.',
       ko: '원하는 것을 말하면 쿠버네티스가 계속 그렇게 만들어요.',
     },
-    lessons: ['replicas-heal', 'apply-journey', 'rollout'],
+    lessons: ['replicas-heal', 'apply-journey', 'rollout', 'zero-of-three'],
   },
   {
     name: { en: 'Where may a pod run?', ko: '파드는 어디서 돌 수 있을까' },
@@ -68,7 +68,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Every change passes the API server and gets a number in etcd.',
       ko: '모든 변경은 API 서버를 지나 etcd에서 번호를 받아요.',
     },
-    lessons: ['etc-to-etcd', 'revisions-watch', '○lease-expires'],
+    lessons: ['etc-to-etcd', 'revisions-watch', '○lease-expires', 'two-writers'],
   },
   {
     name: { en: 'One truth, several copies', ko: '진실은 하나, 사본은 여럿' },

@@ -1,3 +1,4 @@
+import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import { connect } from '../../kube/client/apiClient';
 import type { ClusterWorld, SimPart } from '../contract';
@@ -37,6 +38,7 @@ function stateOf(kube: KubeSpec, seed: number): KubectlState {
     seed,
     connection: connect(certificate('kubernetes-admin', 'system:masters'), apiServersOf(kube)),
     objects: kube.objects,
+    files: SortedMap.of(),
     commands: [],
   };
 }

@@ -1,8 +1,9 @@
 import type { InferOutput } from 'valibot';
+import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import type { Ask, Connection } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
-import type { Status } from '../../kube/types';
+import type { KubeObject, Status } from '../../kube/types';
 import type { speaker } from './schema';
 
 /** kubectl in the hand of whoever runs the cluster: each command is a process of its own and a few requests. */
@@ -13,6 +14,14 @@ export interface KubectlState extends ProcessState {
   readonly objects: readonly Manifest[];
   /** In the order in which they were typed. */
   readonly commands: readonly Running[];
+  /** What `kubectl get -o yaml` has written, by the names of the files. */
+  readonly files: SortedMap<SavedFile>;
+}
+
+export interface SavedFile {
+  readonly read: KubeObject;
+  /** The same, after whatever was edited. */
+  readonly content: Manifest;
 }
 
 /** An object as a file has it: nobody has looked at it yet. */
@@ -43,6 +52,9 @@ type Task =
       /** null = what the object says of itself; 0 = at once. In seconds. */
       readonly gracePeriod: number | null;
     }
+  | { readonly verb: 'save'; readonly object: Named; readonly file: string }
+  | { readonly verb: 'edit'; readonly file: string; readonly patch: Manifest }
+  | { readonly verb: 'replace'; readonly file: string }
   | { readonly verb: 'scale'; readonly object: Named; readonly replicas: number }
   /** Each change as it is typed: `disk=ssd`, `repair:NoSchedule`; with `-` at its end it is taken off. */
   | { readonly verb: 'label' | 'taint'; readonly node: string; readonly changes: readonly string[] }
@@ -76,6 +88,8 @@ export interface Command {
 /** A command with what it needs to go on. */
 export interface Running extends Command {
   readonly order: Order;
+  /** The saved file that it names, as that was when it was typed. */
+  readonly input?: SavedFile;
   /** Which of its errands it is at; `apply` has one for each object. */
   readonly errand: number;
   /** What this errand has heard so far. */

@@ -79,6 +79,12 @@ function taskOf(order: Order): string {
     case 'label':
     case 'taint':
       return `kubectl ${order.verb} node ${order.node} ${order.changes.join(' ')}`;
+    case 'save':
+      return `kubectl get ${wordsOf(order.object)} -o yaml > ${order.file}`;
+    case 'edit':
+      return `vi ${order.file}`;
+    case 'replace':
+      return `kubectl replace -f ${order.file}`;
     case 'scale':
       return `kubectl scale ${wordsOf(order.object)} --replicas=${order.replicas}`;
     case 'delete': {
@@ -247,6 +253,54 @@ const scale = verb('scale', {
           }),
         );
     }),
+});
+
+const FILE = 'write the name of a file such as ann.yaml';
+const file = v.pipe(v.string(FILE), v.regex(/^\w[\w.-]{0,62}$/, FILE));
+
+const save = verb('save', {
+  on: 'kubernetes',
+  about: 'kubectl get -o yaml: reads one object into a file, with its resourceVersion.',
+  example: { object: 'deployment/web', file: 'ann.yaml' },
+  fields: {
+    object: v.pipe(named.object, v.regex(/\//, 'write TYPE/NAME, such as deployment/web')),
+    namespace: named.namespace,
+    file,
+    by: speaker,
+  },
+  direct: (action) =>
+    run(
+      { verb: 'save', object: namedBy({ ...action, ...NOTHING_CHOSEN }), file: action.file },
+      action.by,
+    ),
+  words: {
+    en: (action) => `read ${action.object} into ${action.file}`,
+    ko: (action) => `${action.file}에 ${action.object} 받기`,
+  },
+});
+
+const edit = verb('edit', {
+  on: 'kubernetes',
+  about:
+    'Changes a saved file by a strategic merge patch; `null` removes a field. The cluster hears nothing of it.',
+  example: { file: 'ann.yaml', patch: { spec: { replicas: 5 } } },
+  fields: {
+    file,
+    patch: v.record(v.string(), v.unknown(), 'write fields, such as { spec: { replicas: 5 } }'),
+  },
+  direct: (action) => run({ verb: 'edit', file: action.file, patch: action.patch }, undefined),
+  words: { en: (action) => `edit ${action.file}`, ko: (action) => `${action.file} 고치기` },
+});
+
+const replace = verb('replace', {
+  on: 'kubernetes',
+  about:
+    'kubectl replace: sends a saved file whole. It is refused if it names an old resourceVersion.',
+  example: { file: 'ann.yaml' },
+  fields: { file, by: speaker },
+  direct: (action) => run({ verb: 'replace', file: action.file }, action.by),
+  label: (action) => lineOf({ verb: 'replace', file: action.file }),
+  words: { en: (action) => `send ${action.file}`, ko: (action) => `${action.file} 보내기` },
 });
 
 const TARGETS = 'write a component or a node by its name, or a pod: pod/web-1';
@@ -521,6 +575,9 @@ export const kubectlVerbs = [
   apply,
   remove,
   scale,
+  save,
+  edit,
+  replace,
   cordon,
   uncordon,
   label,

@@ -3,19 +3,13 @@ import { besideEnd, sharesOf } from '../../../src/app/lesson/room';
 import { answers } from '../../../src/components/scheduler/inquiries';
 import type { PlacementInput } from '../../../src/components/scheduler/page/placement/placementFrame';
 import { layoutPlacement } from '../../../src/components/scheduler/page/placement/placementLayout';
-import {
-  type Area,
-  blend,
-  enlarged,
-  type Mark,
-  widthOf,
-} from '../../../src/components/scheduler/page/placement/placementMarks';
 import { numbersOf } from '../../../src/components/scheduler/page/placement/placementWords';
 import { answerOf } from '../../../src/player/lesson';
 import { Film } from '../../../src/player/paced';
 import { Runs } from '../../../src/player/runs';
 import { sceneOf } from '../../../src/player/scene';
 import { lookUp, outcomeOf } from '../../../src/scenario/outcome';
+import { type Area, blend, enlarged, type Mark, widthOf } from '../../../src/ui/marks';
 import { SHIPPED } from '../../scenario/shipped';
 import { partsFor } from '../../support/parts';
 import { taskPicture } from '../../support/taskPicture';

@@ -1,4 +1,4 @@
-import { figure } from '../../panel';
+import { figure, panel } from '../../panel';
 
 /** How many pods are wanted, how many there are, and on which nodes. */
 export const replicas = figure({
@@ -14,4 +14,26 @@ export const rollout = figure({
   layers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
   asks: 'beside',
   load: () => import('./RolloutFigure'),
+});
+
+/** From an owner down to its pods and their nodes, with what each has reported. */
+export const owners = figure({
+  name: 'owners',
+  layers: ['owner', 'age', 'news', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./OwnersFigure'),
+});
+
+/** The figure above, on the viewer's branch. */
+export const ownersPicture = panel({
+  name: 'owners',
+  title: { en: 'Picture', ko: '그림' },
+  area: 'main',
+  least: { width: 680, height: 360 },
+  half: { width: 340, height: 200 },
+  insteadOf: 'cluster',
+  figure: 'owners',
+  offered: ({ kube }) => kube !== null,
+  load: async () => ({ default: (await import('./OwnersFigure')).OwnersPanel }),
 });

@@ -5,9 +5,9 @@ import type { Ask } from '../../../kube/client/apiClient';
 import type { KubeList, KubeObject, Node } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
-import { isFields } from '../../apiserver/sim/patching';
+import { isFields, mergePatched, strategicPatched } from '../../apiserver/sim/patching';
 import { groupOf } from '../../apiserver/sim/status';
-import type { Heard, Manifest, Named, Order } from '../types';
+import type { Heard, Manifest, Named, Order, SavedFile } from '../types';
 import { type Fault, ownWords, refusedWith } from './complaints';
 import { type Fields, patchFor } from './threeWayPatch';
 
@@ -23,8 +23,11 @@ export type Wish =
   | { readonly kind: 'deletion'; readonly ask: Ask }
   | { readonly kind: 'pause'; readonly after: Micros };
 
-/** Where an errand prints. */
+/** Where an errand reads and prints. */
 export interface Terminal {
+  readonly input: SavedFile | undefined;
+  /** As an errand's last deed only: what stands before a wish is done several times. */
+  write(name: string, file: SavedFile): void;
   print(line: string): void;
   fail(fault: Fault): void;
 }
@@ -39,6 +42,11 @@ export function errandOf(order: Order, position: number, terminal: Terminal): Er
   switch (order.verb) {
     case 'delete':
       return remove(terminal, order);
+    case 'save':
+      return save(terminal, order);
+    case 'edit':
+    case 'replace':
+      return withFile(terminal, order);
     case 'scale':
       return scale(terminal, order);
     case 'label':
@@ -286,16 +294,64 @@ function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | nul
 }
 
 /** By any of its names; `deployments.apps` says the group as well. */
-function kindOfType(terminal: Terminal, written: string): Kind | null {
+export function kindCalled(written: string): Kind | undefined {
   const [type = '', ...group] = written.toLowerCase().split('.');
-  const found = KINDS.find(
+  return KINDS.find(
     (kind) =>
       [kind.resource, kind.singular, ...kind.shortNames].includes(type) &&
       [groupOf(kind.apiVersion), ''].includes(group.join('.')),
   );
+}
+
+function kindOfType(terminal: Terminal, written: string): Kind | null {
+  const found = kindCalled(written);
   if (found !== undefined) return found;
   terminal.fail(ownWords(`the server doesn't have a resource type "${written}"`));
   return null;
+}
+
+function* save(terminal: Terminal, { object, file }: Extract<Order, { verb: 'save' }>): Errand {
+  const found = yield* chosen(terminal, object);
+  if (found === null) return;
+  const { kind, namespace } = found;
+  const seen = yield* ask({ method: 'GET', path: pathOf(kind, { namespace, name: object.name }) });
+  if (!hasGoneWell(terminal, seen)) return;
+  // They are printed only with --show-managed-fields.
+  const read = mergePatched(seen.body, { metadata: { managedFields: null } }) as KubeObject;
+  terminal.write(file, { read, content: { ...read } });
+}
+
+function* withFile(
+  terminal: Terminal,
+  order: Extract<Order, { verb: 'edit' | 'replace' }>,
+): Errand {
+  const { input } = terminal;
+  if (input === undefined)
+    return terminal.fail(ownWords(`the path "${order.file}" does not exist`));
+  if (order.verb === 'replace') return yield* replace(terminal, input.content, order.file);
+  const { value, error } = strategicPatched(input.read.kind, input.content, order.patch);
+  if (error !== '') return terminal.fail(ownWords(error));
+  terminal.write(order.file, { ...input, content: isFields(value) ? value : {} });
+}
+
+/** A file that names no version is given the newest one (cli-runtime, resource.Helper.Replace). */
+function* replace(terminal: Terminal, manifest: Manifest, file: string): Errand {
+  const kind = kindOfManifest(terminal, manifest, file);
+  if (kind === null) return;
+  const object = withNamespace(manifest, kind);
+  const { name, namespace, resourceVersion, annotations } = object.metadata;
+  const context = `error when replacing ${JSON.stringify(file)}`;
+  if (!name) return terminal.fail(ownWords(`${context}: resource name may not be empty`));
+  const path = pathOf(kind, { namespace, name });
+  let body = annotations?.[LAST_APPLIED] === undefined ? object : withLastApplied(object);
+  const seen = resourceVersion ? null : yield* ask({ method: 'GET', path });
+  if (seen?.error === '') {
+    const { metadata } = seen.body as KubeObject;
+    body = { ...body, metadata: { ...body.metadata, resourceVersion: metadata.resourceVersion } };
+  }
+  const query = 'fieldManager=kubectl-replace&fieldValidation=Strict';
+  const done = yield* ask({ method: 'PUT', path: `${path}?${query}`, body });
+  if (hasGoneWell(terminal, done, context)) terminal.print(`${nameOf(kind, name)} replaced`);
 }
 
 type Scaling = Extract<Order, { verb: 'scale' }>;

@@ -108,6 +108,7 @@ function numberOf({ what }: Call): number {
 
 function run(turn: KubectlTurn, order: Order): void {
   const number = turn.state.commands.length + 1;
+  const input = 'file' in order ? turn.state.files.get(order.file) : undefined;
   const command: Running = {
     number,
     line: lineOf(order),
@@ -116,6 +117,7 @@ function run(turn: KubectlTurn, order: Order): void {
     output: [],
     failed: false,
     order,
+    ...(input !== undefined && { input }),
     errand: 0,
     heard: [],
     printed: [],
@@ -139,6 +141,10 @@ function proceed(turn: KubectlTurn, from: Running): void {
     const complaints: Complaint[] = [];
     const { errand: position } = command;
     const terminal: Terminal = {
+      input: command.input,
+      write: (name, file) => {
+        turn.state = { ...turn.state, files: turn.state.files.with(name, file) };
+      },
       print: (line) => lines.push(line),
       fail: (fault) => complaints.push({ ...fault, errand: position }),
     };

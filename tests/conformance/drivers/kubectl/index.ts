@@ -10,10 +10,8 @@ const KINDS = new Set(SERVED.map(({ kind }) => kind));
 /** Kinds that are not served yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
-  ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
   CustomResourceDefinition: 'crds?|customresourcedefinitions?',
-  DaemonSet: 'ds|daemonsets?',
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Ingress: 'ingress(?:es)?|ing',
@@ -46,7 +44,7 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 };
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
-const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'DaemonSet', 'Job', 'StatefulSet']);
+const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 

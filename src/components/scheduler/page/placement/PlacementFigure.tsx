@@ -1,10 +1,10 @@
 import './placement.css';
 import { type PointerEvent, useState } from 'react';
 import { Drawing } from '../../../../ui/Drawing';
+import { blend, drawMarks, enlarged } from '../../../../ui/marks';
 import type { FigureProps } from '../../../panel';
 import { type PlacementInput, zoomOf } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
-import { blend, drawPlacement, enlarged } from './placementMarks';
 import { texts } from './placementWords';
 
 /** Pods and the nodes that they may or may not go to, as a lesson's picture. */
@@ -31,7 +31,7 @@ export default function PlacementFigure(props: FigureProps) {
         className="placement-drawing"
         caption={texts[lang].caption}
         marks={{ width: size.width / zoom, height: size.height / zoom, marks }}
-        draw={drawPlacement}
+        draw={drawMarks}
         scale={zoom}
         onSelect={onSelect}
       />

@@ -3,11 +3,11 @@ import { useState } from 'react';
 import { select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
+import { drawMarks, enlarged } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps, Size } from '../../../panel';
 import { castOf, isWaiting, NARROW, type PlacementInput } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
-import { drawPlacement, enlarged } from './placementMarks';
 import { texts } from './placementWords';
 
 /** The picture that a lesson has ended on, at the cursor of whichever branch. */
@@ -51,7 +51,7 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
         className="placement-drawing"
         caption={texts[lang].caption}
         marks={{ ...paper, marks: variant === 'projector' ? enlarged(marks, room) : marks }}
-        draw={drawPlacement}
+        draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
       />

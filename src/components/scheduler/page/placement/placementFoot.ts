@@ -1,6 +1,6 @@
+import { type Mark, widthOf } from '../../../../ui/marks';
 import type { Wording } from '../../types';
 import { isWaiting, type Stage } from './placementFrame';
-import { type Mark, widthOf } from './placementMarks';
 import { texts } from './placementWords';
 
 /** Machine text under the nodes, verbatim: what kubectl prints, the pod's event, the name of a field. */

@@ -1,7 +1,7 @@
+import type { Area } from '../../../../ui/marks';
 import type { FigureProps } from '../../../panel';
 import type { PlacementView, StagedNode, StagedPod } from '../../placement';
 import type { Review } from '../../types';
-import type { Area } from './placementMarks';
 
 /** Who is on the stage of the placement figure, and where nodes and pods stand. Every layer draws into this frame. */
 

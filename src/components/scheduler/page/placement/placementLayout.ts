@@ -1,3 +1,4 @@
+import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from '../../../../ui/marks';
 import type { StagedPod } from '../../placement';
 import { shortKey } from '../../refusalWords';
 import { footOf } from './placementFoot';
@@ -12,7 +13,6 @@ import {
   type Stage,
   stageOf,
 } from './placementFrame';
-import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from './placementMarks';
 import { knotOf, ropeMarks } from './placementRope';
 import { bySchedulers, byUse } from './placementUse';
 import {

@@ -1,7 +1,7 @@
+import type { Area, Mark } from '../../../../ui/marks';
 import type { StagedPod } from '../../placement';
 import type { PluginScore } from '../../types';
 import { type Frame, isWaiting, type NodeBox } from './placementFrame';
-import type { Area, Mark } from './placementMarks';
 import { texts } from './placementWords';
 
 /** Two nodes pull at one pod, each with its points. Under the rope these are added up as on paper. */

@@ -1,7 +1,7 @@
 import { milliValueOf } from '../../../../kube/quantity';
+import { type Area, fitted, type Mark, widthOf } from '../../../../ui/marks';
 import type { StagedNode, StagedPod } from '../../placement';
 import { isOver, isWaiting, SEAM, type Stage } from './placementFrame';
-import { type Area, fitted, type Mark, widthOf } from './placementMarks';
 import { cpuOf, sayNode, texts } from './placementWords';
 import {
   type Arrangement,

@@ -1,11 +1,11 @@
 import type { PodSpec } from '../../../../kube/types';
+import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from '../../../../ui/marks';
 import { printDuration } from '../../../../ui/narration';
 import { short } from '../../../explanation';
 import { type KubeletView, ZONE } from '../../../kubelet/types';
 import type { PlacementView, StagedNode, StagedPod } from '../../placement';
 import { tolerates } from '../../sim/taints';
 import { isWaiting, SEAM, type Stage } from './placementFrame';
-import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from './placementMarks';
 import { cpuOf, namesOf, needsOf, sayNode, texts } from './placementWords';
 
 /** The placement figure where it matters who stands beside whom: zones, the spread rule, and pods that ask each other. */

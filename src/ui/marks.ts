@@ -1,8 +1,8 @@
 import { select } from 'd3-selection';
-import { attrs, layer, say } from '../../../../ui/svg';
+import { attrs, layer, say } from './svg';
 
 /**
- * The placement figure is a flat list of marks, the lowest first. A layout knows one instant and no motion: marks that
+ * A figure that glides is a flat list of marks, the lowest first. A layout knows one instant and no motion: marks that
  * have the same key at two instants glide from one to the other, the rest come and go. CSS pixels.
  */
 export interface Mark extends Area {
@@ -55,10 +55,10 @@ export function fitted(
 }
 
 /** Broken at spaces. */
-export function wrapped(text: string, size: number, width: number): string[] {
+export function wrapped(text: string, size: number, width: number, look = ''): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
-    const fits = lines.length > 0 && widthOf(`${lines.at(-1)} ${word}`, size) <= width;
+    const fits = lines.length > 0 && widthOf(`${lines.at(-1)} ${word}`, size, look) <= width;
     lines.push(fits ? `${lines.pop()} ${word}` : word);
   }
   return lines;
@@ -157,7 +157,7 @@ function along(places: readonly [Area, ...Area[]], share: number): Area {
   return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
 }
 
-export function drawPlacement(
+export function drawMarks(
   svg: SVGSVGElement,
   { marks }: { readonly marks: readonly Mark[] },
 ): void {

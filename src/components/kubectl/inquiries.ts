@@ -1,0 +1,111 @@
+import type { Deployment, KubeObject } from '../../kube/types';
+import { idOf } from '../apiserver/apiChanges';
+import { storedObjects } from '../apiserver/objects';
+import type { Answers, Moment } from '../contract';
+import { membersIn, newestStore } from '../etcd/members';
+import { kindCalled } from './sim/errands';
+import type { KubectlState, Running } from './types';
+
+/** An object as it lies in etcd, and the files into which people have read it. */
+export interface CopiesView {
+  readonly kind: 'copies';
+  /** `deployment/default/web`. */
+  readonly id: string;
+  readonly type: string;
+  readonly name: string;
+  /** Empty once it is deleted. */
+  readonly stored: Lines;
+  /** In the order of their names. */
+  readonly copies: readonly Copy[];
+}
+
+/** The few fields that one compares, its version first; '' = it is not written there. */
+export type Lines = Readonly<Record<string, string>>;
+
+export interface Copy {
+  readonly file: string;
+  readonly lines: Lines;
+  /** As it was before anybody edited it. */
+  readonly read: Lines;
+  /** null = it has not been sent since it was last written. */
+  readonly sent: {
+    readonly number: number;
+    readonly state: 'waiting' | 'accepted' | 'refused';
+    /** Of a refusal: `409 Conflict`, and its message. */
+    readonly status: string;
+    readonly message: string;
+  } | null;
+}
+
+export const answers = {
+  kinds: ['kubectl'],
+  questions: {},
+  scenery(moment, { figure }) {
+    const view = figure === 'copies' ? copiesAt(moment) : null;
+    return view === null ? [] : [['copies', view] as const];
+  },
+} satisfies Answers;
+
+/** Of the object that was asked for first; null = none was. */
+function copiesAt({ world }: Moment): CopiesView | null {
+  // Only runs with Kubernetes have this figure.
+  const { commands, files } = (world.entities.get('kubectl/kubectl') as { state: KubectlState })
+    .state;
+  const named = commands.map(({ order }) => order).find((one) => one.verb === 'save')?.object;
+  const kind = kindCalled(named?.type ?? '');
+  if (named === undefined || kind === undefined) return null;
+  const id = idOf(kind, named.namespace, named.name);
+  const isIt = (one: KubeObject) =>
+    one.kind === kind.kind && idOf(kind, one.metadata.namespace ?? '', one.metadata.name) === id;
+  const stored = storedObjects(newestStore(membersIn(world))).find(isIt);
+  const copies = [...files]
+    .filter(([, { read }]) => isIt(read))
+    .map(([file, { read, content }]) => ({
+      file,
+      lines: linesOf(content),
+      read: linesOf(read),
+      sent: sentBy(
+        commands.findLast(
+          ({ order, input }) =>
+            order.verb === 'replace' && order.file === file && input?.content === content,
+        ),
+      ),
+    }));
+  return {
+    kind: 'copies',
+    id,
+    type: kind.kind,
+    name: named.name,
+    stored: stored === undefined ? {} : linesOf(stored),
+    copies,
+  };
+}
+
+/** An editor may have left anything of it. */
+function linesOf(object: object): Lines {
+  const { metadata, spec, data } = object as Partial<Deployment> & { readonly data?: Lines };
+  const image = spec?.template?.spec?.containers?.[0]?.image;
+  const fields = {
+    resourceVersion: metadata?.resourceVersion ?? '',
+    replicas: spec?.replicas,
+    image,
+    ...data,
+  };
+  return Object.fromEntries(
+    Object.entries(fields).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, String(value)]],
+    ),
+  );
+}
+
+function sentBy(command: Running | undefined): Copy['sent'] {
+  if (command === undefined) return null;
+  const { number, endedAt, failed, complaints } = command;
+  const { status, text = '' } = complaints[0] ?? {};
+  return {
+    number,
+    state: endedAt === null ? 'waiting' : failed ? 'refused' : 'accepted',
+    status: status ? `${status.code} ${status.reason ?? ''}` : '',
+    message: status?.message ?? text,
+  };
+}

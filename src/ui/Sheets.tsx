@@ -1,0 +1,111 @@
+import './sheets.css';
+import { useState } from 'react';
+import type { FigureProps, PanelProps, Size } from '../components/panel';
+import { select } from '../store/store';
+import { useAsked } from './asking';
+import { Drawing } from './Drawing';
+import { blend, drawMarks, type Mark, type Word } from './marks';
+import { useOrrery, useOrreryState } from './orrery';
+
+/** A figure of a few objects as sheets with words on them. It is set twice, wide and narrow, and enlarged to its room. */
+export interface Sheets {
+  /** Of its figure, and of its scenery. */
+  readonly name: string;
+  readonly caption: Readonly<Record<FigureProps['lang'], string>>;
+  readonly layout: (input: SheetInput) => Mark[];
+}
+
+export interface SheetInput extends Pick<FigureProps, 'instant' | 'show' | 'lang'> {
+  readonly isNarrow: boolean;
+}
+
+/** `type` = the size of ordinary words on it. */
+export const WIDE = { width: 1_100, height: 420, type: 20 };
+export const NARROW = { width: 358, height: 384, type: 14 };
+/** The lesson's sentence stays larger. */
+const LARGEST_TYPE = 22;
+
+export function word(text: string, x: number, y: number, size: number, look = ''): Word {
+  return { text, x, y, size, look };
+}
+
+type Staged = Pick<
+  FigureProps,
+  'instant' | 'size' | 'room' | 'show' | 'glide' | 'lang' | 'selection'
+>;
+
+/** On the paper whose words come out larger, in the middle of the room. */
+function staged({ layout }: Sheets, { instant, size, room, show, glide, lang, selection }: Staged) {
+  const typeOn = ({ width, height, type }: typeof WIDE) =>
+    Math.min(LARGEST_TYPE, type * Math.min(room.width / width, room.height / height));
+  const isNarrow = typeOn(WIDE) < Math.min(16, typeOn(NARROW));
+  const paper = isNarrow ? NARROW : WIDE;
+  const scale = Math.max(0.25, typeOn(paper) / paper.type);
+  const from = layout({ instant, show: glide?.shown ?? show, lang, isNarrow });
+  const to = glide
+    ? layout({ instant: { ...instant, objects: glide.objects }, show, lang, isNarrow })
+    : from;
+  const left = (room.x + room.width / 2) / scale - paper.width / 2;
+  const top = (room.y + room.height / 2) / scale - paper.height / 2;
+  const marks = blend(from, to, glide?.share ?? 0).map((mark) => ({
+    ...mark,
+    x: mark.x + left,
+    y: mark.y + top,
+    look: mark.is?.entity === selection ? `${mark.look} lit` : mark.look,
+  }));
+  return { scale, marks: { width: size.width / scale, height: size.height / scale, marks } };
+}
+
+export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheets: Sheets }) {
+  return (
+    <div className="sheets">
+      <Drawing
+        className="sheets-drawing"
+        caption={sheets.caption[props.lang]}
+        {...staged(sheets, props)}
+        draw={drawMarks}
+        onSelect={props.onSelect}
+      />
+    </div>
+  );
+}
+
+/** For what a mark says when it is clicked. */
+const LINE = 24;
+
+/** The figure at the cursor of whichever branch. */
+export function SheetPanel(
+  props: PanelProps & { readonly sheets: Sheets; readonly show: ReadonlySet<string> },
+) {
+  const { sheets, show, instant: frame, side, variant } = props;
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [selection, setSelection] = useState<string | null>(null);
+  const scenery = useAsked('scenery', { figure: sheets.name }, side);
+  if (scenery === undefined) return <div data-busy />;
+  const size: Size = {
+    ...props.size,
+    height: variant === 'article' ? NARROW.height : props.size.height - LINE,
+  };
+  const instant = { at: frame.at, objects: new Map(scenery) };
+  const room = { ...size, x: 2, y: 0, width: size.width - 4 };
+  const drawn = staged(sheets, { instant, size, room, show, lang, selection });
+  function onSelect(id: string | null): void {
+    setSelection(id);
+    if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });
+  }
+  return (
+    <div className="sheets live">
+      <Drawing
+        className="sheets-drawing"
+        caption={sheets.caption[lang]}
+        {...drawn}
+        draw={drawMarks}
+        onSelect={onSelect}
+      />
+      <p aria-live="polite">
+        {drawn.marks.marks.find(({ is }) => is?.entity === selection)?.is?.label}
+      </p>
+    </div>
+  );
+}
