@@ -17,6 +17,7 @@ until: 28s
 rate: 1
 cluster:
   nodes: [{ name: node-a, images: ["shop:1", "shop:2"] }]
+  images: { "shop:1": { missing: false }, "shop:2": { missing: false } }
 objects:
   - apiVersion: apps/v1
     kind: Deployment

@@ -128,7 +128,7 @@ type QuestionsIn<T> = T extends unknown
 
 /** What components say when they are asked why. */
 export type Explained = NonNullable<Said<Answering>>;
-type Said<T> = T extends unknown
+type Said<T> = T extends { explain: unknown } | { explainEvent: unknown }
   ? T[keyof T & ('explain' | 'explainEvent')] extends (...asked: never[]) => infer E
     ? E
     : never

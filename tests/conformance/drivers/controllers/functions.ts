@@ -123,6 +123,9 @@ type Field =
   | 'old'
   | 'oldRSs'
   | 'oldReplicas'
+  | 'node'
+  | 'nodes'
+  | 'podSpec'
   | 'ops'
   | 'otherRSs'
   | 'pods'
@@ -211,13 +214,14 @@ function run<T>(sync: Sync<T>, onBatch: (size: number) => void): T {
 }
 
 export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
-  nodeShouldRunDaemonPod: ({
-    podSpec: { nodeAffinityIn, ...spec },
-    node: { taints, ...metadata },
-  }) => {
+  nodeShouldRunDaemonPod: ({ podSpec, node }) => {
+    const { nodeAffinityIn, ...spec } = podSpec as Pod['spec'] & {
+      nodeAffinityIn?: Record<string, string[]>;
+    };
+    const { taints, ...metadata } = node as Node['metadata'] & Node['spec'];
     const matchExpressions = Object.entries(nodeAffinityIn ?? {}).map(([key, values]) => ({
       key,
-      operator: 'In',
+      operator: 'In' as const,
       values,
     }));
     const nodeAffinity = {
@@ -232,7 +236,7 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
     const set = {
       metadata: {},
       spec: { updateStrategy: { type: 'RollingUpdate', rollingUpdate } },
-    } as DaemonSet;
+    } as unknown as DaemonSet;
     const posts = (nodes as string[]).map((state, i) => {
       const metadata = state === 'terminating' ? { deletionTimestamp: '2026-01-01T00:00:00Z' } : {};
       const status = { conditions: [{ type: 'Ready', status: 'True' }] };

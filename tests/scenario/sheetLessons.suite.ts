@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import * as owners from '../../src/components/controllers/page/OwnersFigure';
+import * as copies from '../../src/components/kubectl/page/CopiesFigure';
+import { fetchAnswers } from '../../src/components/list';
+import type { History } from '../../src/player/history';
+import { resolveMoment } from '../../src/player/lesson';
+import { Runs } from '../../src/player/runs';
+import { sceneryOf } from '../../src/player/scene';
+import { NARROW, WIDE } from '../../src/ui/Sheets';
+import { partsFor } from '../support/parts';
+import { SEEDS, SHIPPED, told } from './shipped';
+
+/** Lessons on the figures `owners` and `copies`: their pictures say what their words do, after the task as well. */
+
+const components = await fetchAnswers();
+const lesson = (id: string) =>
+  SHIPPED.find((one) => one.id === id) ?? expect.fail(`there is no ${id}`);
+
+/** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
+function pictureAt(history: History, at: number, layers?: readonly string[]): string {
+  const { sheets, LIVE } = history.input.scenario.figure === 'owners' ? owners : copies;
+  const step = history.stepAt(at + 1);
+  const moment = { history, at, step, world: history.worldAt(step) };
+  const instant = { at, objects: new Map(sceneryOf(history, sheets.name, components)(moment)) };
+  const [narrow = ''] = [NARROW, WIDE].map((paper) => {
+    const marks = sheets
+      .layout({ instant, show: new Set(layers ?? LIVE), lang: 'en', isNarrow: paper === NARROW })
+      .filter(({ via }) => via === undefined);
+    expect(
+      marks.filter(({ words, is, y, height }) => (words && !is) || y + height > paper.height),
+    ).toEqual([]);
+    return marks.flatMap(({ words = [] }) => words.map(({ text }) => text)).join(' ');
+  });
+  return narrow;
+}
+
+function picturesOf(id: string, seed: number): string[] {
+  const { history, scenario } = told(lesson(id), seed);
+  return scenario.lesson.map(({ stop, scene }) =>
+    pictureAt(history, resolveMoment(history, stop)?.at ?? 0, scene?.show),
+  );
+}
+
+/** The picture so many seconds after the task's button. */
+function taskOf(id: string): (seconds: number) => string {
+  const scenario = lesson(id);
+  const { at, actions } = scenario.closing?.deeds[0] ?? expect.fail('there is no task');
+  const done = actions.map((action) => ({ at: at ?? 0, action }));
+  const history = new Runs(scenario, scenario.seed, partsFor(scenario.cluster)).open(done);
+  return (seconds) => pictureAt(history, (at ?? 0) + seconds * 1_000_000);
+}
+
+test.each(SEEDS)('two-writers shows two versions and both changes, seed %i', (seed) => {
+  const [read = '', , asked, refused, , both] = picturesOf('two-writers', seed);
+  expect(new Set(read.match(/resourceVersion \d+/g)).size).toBe(1);
+  expect(asked).not.toMatch(/≠|refused/);
+  expect(refused).toMatch(/≠ refused: 409 Conflict .* Operation cannot .* try again$/);
+  expect(both).toMatch(/Deployment web resourceVersion \d+ replicas 5 image shop:2$/);
+});
+
+test('two-writers loses Bob’s change to a copy without a version', () => {
+  expect(taskOf('two-writers')(7)).toMatch(/Bob’s copy .* then lost .* replicas 3 image shop:2$/);
+});
+
+test.each(SEEDS)('zero-of-three keeps the reason until one has guessed, seed %i', (seed) => {
+  const [, , asked, refused, , mended] = picturesOf('zero-of-three', seed);
+  expect(asked).toMatch(/0\/3 .* from 0 to 3 ReplicaSet \S+ \? Pods \? Nodes \?$/);
+  expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx no pod/);
+  expect(mended).toMatch(/3\/3 cpu 100m, memory 64Mi ReplicaSet \S+ 3\/3 .* 300m of 1/);
+  expect(mended).not.toContain('Failed');
+});
+
+test('zero-of-three waits for the next try when the quota has gone', () => {
+  const after = taskOf('zero-of-three');
+  expect(after(2)).toMatch(/0\/3 .* next try in \d s .* no pod ✕$/);
+  expect(after(17)).toContain('3/3 no requests');
+});
