@@ -72,13 +72,13 @@ describe('a DaemonSet', () => {
     apply(cluster, 'nginx:2', { updateStrategy: { type: 'OnDelete' } });
     cluster.type({ do: 'cordon', node: 'node-b' });
     const onB = pods(cluster).find(({ spec }) => spec.nodeName === 'node-b');
-    cluster.type({ do: 'delete', object: `pod/${onB?.metadata.name}` });
+    cluster.ask('DELETE', `/api/v1/namespaces/default/pods/${onB?.metadata.name}`);
     cluster.for(6);
     expect(serving(cluster)).toBe('a1 b2');
     cluster.type({ do: 'taint', node: 'node-a', changes: ['repair:NoSchedule'] });
     cluster.for(1);
     expect(status(cluster)).toMatchObject({ desiredNumberScheduled: 1, numberMisscheduled: 1 });
-    cluster.type({ do: 'delete', object: 'daemonset/web' });
+    cluster.ask('DELETE', '/apis/apps/v1/namespaces/default/daemonsets/web');
     cluster.for(4);
     expect([...pods(cluster), ...revisions(cluster)]).toEqual([]);
   });

@@ -86,13 +86,25 @@ function told(text: string, manner: Manner): string {
       return [
         ...new Set(
           plain(text)
+            // In the recording the first pod had ended before kubectl looked.
+            .replace(/^Waiting for daemon set .*: 0 out of .*\n/gm, '')
             .replace(/\d+(?= old replicas are pending)/g, 'N')
             .split('\n'),
         ),
       ].join('\n');
     // Pods are evicted side by side, and on which of several nodes one stands is drawn.
     case 'drain':
-      return plain(text).split('\n').sort().join('\n');
+      // kubectl keeps the reasons of a refusal in a map.
+      return plain(text)
+        .replace(/(?<=due to error: \[).*(?=\])/g, (all) =>
+          all
+            .split(/, (?=cannot)/)
+            .sort()
+            .join(', '),
+        )
+        .split('\n')
+        .sort()
+        .join('\n');
     case 'events':
       return eventsSorted(plain(text));
     case 'exact':

@@ -173,6 +173,8 @@ const QUIET = 4 * SECOND;
 /** Their controllers let up to 8 s and 15 s pass between two looks. */
 const QUIET_OF: Readonly<Record<string, number>> = {
   Namespace: 9 * SECOND,
+  // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
+  DaemonSet: 33 * SECOND,
   PersistentVolumeClaim: 16 * SECOND,
 };
 const LONGEST = 120 * SECOND;
