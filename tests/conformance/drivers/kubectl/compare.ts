@@ -24,7 +24,10 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
   [drawn('-V{5}\\b'), '-RANDOM'],
   [/\b10\.(244\.\d+|96\.[1-9]\d*)\.\d+/g, 'ADDR'],
   [/(\d+[sm])+ \(x\d+ over (\d+[sm])+\)/g, 'AGE (xN)'],
-  [/(?<=^| {2})((\d+m)?\d+s|[2-9]m)( {2,}|$)/gm, (match) => 'AGE'.padEnd(match.length)],
+  [
+    /(?<=^| {2})((\d+m)?\d+s|[2-9]m)( {2,}|$)/gm,
+    (match) => 'AGE'.padEnd(match.endsWith(' ') ? match.length : 0),
+  ],
 ];
 
 /**

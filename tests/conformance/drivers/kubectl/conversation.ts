@@ -6,6 +6,7 @@ import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
+import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { pathOf } from '../../../../src/kube/api';
 import type { KubeObject, Node, Status } from '../../../../src/kube/types';
@@ -108,7 +109,12 @@ export class Conversation {
     while (live.now < end && live.now - quietSince < quiet) {
       runTo(live, live.now + SECOND / 4);
       const now = objectsIn(live);
-      if (now !== seen) quietSince = live.now;
+      // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
+      if (
+        now !== seen ||
+        (wait.startsWith('DaemonSet') && outcomeOfObjects(live.present).pods.ending > 0)
+      )
+        quietSince = live.now;
       seen = now;
     }
   }
@@ -173,8 +179,6 @@ const QUIET = 4 * SECOND;
 /** Their controllers let up to 8 s and 15 s pass between two looks. */
 const QUIET_OF: Readonly<Record<string, number>> = {
   Namespace: 9 * SECOND,
-  // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
-  DaemonSet: 33 * SECOND,
   PersistentVolumeClaim: 16 * SECOND,
 };
 const LONGEST = 120 * SECOND;
