@@ -1,9 +1,10 @@
 import type { Deployment, KubeObject } from '../../kube/types';
 import { idOf } from '../apiserver/apiChanges';
+import { KINDS } from '../apiserver/kinds';
 import { storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
-import { kindCalled } from './sim/errands';
+import { isCalled } from './sim/errands';
 import type { KubectlState, Running } from './types';
 
 /** An object as it lies in etcd, and the files into which people have read it. */
@@ -52,7 +53,7 @@ function copiesAt({ world }: Moment): CopiesView | null {
   const { commands, files } = (world.entities.get('kubectl/kubectl') as { state: KubectlState })
     .state;
   const named = commands.map(({ order }) => order).find((one) => one.verb === 'save')?.object;
-  const kind = kindCalled(named?.type ?? '');
+  const kind = KINDS.find(isCalled(named?.type ?? ''));
   if (named === undefined || kind === undefined) return null;
   const id = idOf(kind, named.namespace, named.name);
   const isIt = (one: KubeObject) =>

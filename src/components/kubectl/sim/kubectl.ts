@@ -145,6 +145,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
       write: (name, file) => {
         turn.state = { ...turn.state, files: turn.state.files.with(name, file) };
       },
+      printed: command.printed,
       print: (line) => lines.push(line),
       fail: (fault) => complaints.push({ ...fault, errand: position }),
     };
