@@ -85,17 +85,17 @@ lesson:
         ko: "`0/3`에서 꼼짝하지 않아요."
         when: { moment: waited }
     noteRef: C3
-  - stop: { moment: waited }
+  - stop: { moment: waited, plus: 5ms }
     show: [owner, news]
     clauses:
       - en: The Deployment’s events tell only good news.
-        ko: 디플로이먼트의 이벤트에는 좋은 소식뿐이에요.
+        ko: 이벤트를 봐도 디플로이먼트에는 좋은 소식만 적혀 있어요.
     noteRef: C3
   - stop: { moment: waited, plus: 10ms }
     show: [owner, news, chain]
     clauses:
-      - en: It is the owner of a ReplicaSet, which makes pods for the nodes.
-        ko: 디플로이먼트는 레플리카셋의 소유자예요. 파드는 레플리카셋이 만들어요.
+      - en: It is the owner of a ReplicaSet. Then come pods, then nodes.
+        ko: 소유자인 디플로이먼트 아래로 레플리카셋, 파드, 노드가 이어져요.
         when: { moment: waited, plus: 10ms }
     noteRef: C3
     ask:
@@ -148,8 +148,8 @@ closing:
     ko: 아무것도 안 뜨면 소유자를 따라 내려가요. 마지막으로 시도한 쪽이 이유를 알아요.
   note: ""
   card:
-    en: "`kubectl describe rs` shows the reason. The Deployment repeats it in its condition `ReplicaFailure`."
-    ko: "이유는 `kubectl describe rs`로 봐요. 디플로이먼트의 `ReplicaFailure` 컨디션에도 옮겨 적혀요."
+    en: "kubectl describe rs shows the reason. The Deployment repeats it in its condition ReplicaFailure."
+    ko: "이유는 kubectl describe rs로 봐요. 디플로이먼트의 ReplicaFailure 컨디션에도 옮겨 적혀요."
   challenge:
     en: Undo that, and delete the quota instead. Who notices?
     ko: 되돌리고 대신 쿼터를 지워 보세요. 누가 알아챌까요?

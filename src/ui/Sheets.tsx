@@ -21,7 +21,7 @@ export interface SheetInput extends Pick<FigureProps, 'instant' | 'show' | 'lang
 
 /** `type` = the size of ordinary words on it. */
 export const WIDE = { width: 1_100, height: 420, type: 20 };
-export const NARROW = { width: 358, height: 384, type: 14 };
+export const NARROW = { width: 358, height: 336, type: 14 };
 /** The lesson's sentence stays larger. */
 const LARGEST_TYPE = 22;
 

@@ -1,3 +1,4 @@
+import { termOfKind } from '../../../ui/glossary';
 import { type Area, fitted, type Mark, wrapped } from '../../../ui/marks';
 import {
   NARROW,
@@ -80,13 +81,13 @@ function layout(input: SheetInput): Mark[] {
 
 function across({ show }: Setting, owners: readonly Owner[]): Places {
   const isAlone = !show.has('chain');
-  const row = { y: show.has('quota') ? 120 : 72, height: 172 };
+  const row = { y: 124, height: 172 };
   const xs = isAlone ? [425] : [0, 314].slice(-owners.length);
   const y = row.y + row.height + 14;
   return {
     owners: xs.map((x) => ({ ...row, x, width: 250 })),
     notes: xs.map((x) => ({ x, y, width: isAlone || x === 0 ? 290 : WIDE.width - x, height: 0 })),
-    quota: { x: 455, y: 8, width: 350, height: 96 },
+    quota: { x: 455, y: 14, width: 350, height: 96 },
     pods: { ...row, x: 696, width: 200 },
     nodes: { ...row, x: 960, width: 140 },
   };
@@ -109,7 +110,9 @@ function downwards(setting: Setting, owners: readonly Owner[]): Places {
     });
     const alone = y;
     const quota = show.has('quota') && view.quotas.length > 0 ? next(44, 18) : next(0, 0);
-    const [pods, nodes] = [next(32, 16), next(28, 0)];
+    const pods = next(32, 0);
+    const nodes = { ...pods, y: y + 16, height: 28 };
+    if (view.pods.length > 0 || !show.has('pods')) y += 44;
     return {
       owners: rows.map(({ sheet }) => sheet),
       notes: rows.map(({ note }) => note),
@@ -188,7 +191,7 @@ function ownerMarks(setting: Setting, owner: Owner, depth: number, places: Place
   const { show, say, view, instant, isNarrow, type, small } = setting;
   const [area, under] = [places.owners[depth], places.notes[depth]] as [Area, Area]; // each has both
   const { id, name, ready, wanted, requests } = owner;
-  const kind = say.kinds[owner.type] ?? owner.type;
+  const kind = termOfKind(id)?.name[setting.lang] ?? owner.type;
   const isKnown = depth === 0 || show.has('pods');
   const count = isKnown ? `${ready}/${wanted}` : '?';
   const tone = isKnown ? 'strong' : 'quiet';
@@ -291,7 +294,9 @@ function podMarks(setting: Setting, places: Places): Mark[] {
       look: isReady ? 'working' : 'leaf vacant',
       is: { entity: id, label: `${name}: ${printedStatus}` },
     };
-    if (node === '') return [own];
+    // On a phone a refusal matters more than where the others are.
+    if (node === '' || (isNarrow && places.nodes.y + places.nodes.height > NARROW.height))
+      return [own];
     const host = {
       ...seat(places.nodes, i, [node], ''),
       key: `${id} node`,
@@ -370,7 +375,6 @@ type Station = readonly [name: string, does: string];
 
 export const texts = {
   en: {
-    kinds: { Deployment: 'Deployment', ReplicaSet: 'ReplicaSet' } as Record<string, string>,
     owner: (name: string, ready: number, wanted: number) =>
       `${name} has ${ready} of ${wanted} pods ready.`,
     age: (seconds: number) => `after ${seconds} s`,
@@ -395,7 +399,6 @@ export const texts = {
     noNeeds: 'no requests',
   },
   ko: {
-    kinds: { Deployment: '디플로이먼트', ReplicaSet: '레플리카셋' } as Record<string, string>,
     owner: (name: string, ready: number, wanted: number) =>
       `${name}의 파드 ${wanted}개 중 ${ready}개가 준비됐어요.`,
     age: (seconds: number) => `${seconds}초 뒤`,
@@ -412,7 +415,7 @@ export const texts = {
     hosts: (node: string, pod: string) => `스케줄러가 ${pod} 파드를 ${node}에 뒀어요.`,
     refused: 'API 서버가 이 파드를 거절했어요. 소유자는 매번 두 배씩 더 기다렸다가 다시 해요.',
     quota: '쿼터',
-    of: (used: string, hard: string) => `${hard} 중 ${used}`,
+    of: (used: string, hard: string) => `${used} / ${hard}`,
     limits: (name: string) =>
       `${name} 쿼터는 네임스페이스의 합계를 제한해요. 쿼터가 세는 CPU나 메모리를 적지 않은 파드는 여유가 있어도 거절해요.`,
     noNeeds: 'request 없음',

@@ -1,3 +1,4 @@
+import { termOfKind } from '../../../ui/glossary';
 import { type Area, fitted, type Mark, type Word, wrapped } from '../../../ui/marks';
 import {
   NARROW,
@@ -31,14 +32,14 @@ export function CopiesPanel(props: PanelProps) {
 const IN_A_ROW = {
   paper: WIDE,
   sheet: { width: 284, height: 236 },
-  stored: { x: 408, y: 44 },
+  stored: { x: 408, y: 76 },
   copies: [
-    { x: 0, y: 44 },
-    { x: 816, y: 44 },
+    { x: 0, y: 76 },
+    { x: 816, y: 76 },
   ],
   wires: [
-    { x: 284, y: 144, width: 124, height: 0 },
-    { x: 816, y: 144, width: -124, height: 0 },
+    { x: 284, y: 176, width: 124, height: 0 },
+    { x: 816, y: 176, width: -124, height: 0 },
   ],
   parcel: { width: 68, height: 44 },
   head: 76,
@@ -49,19 +50,19 @@ const IN_A_ROW = {
 };
 const IN_A_TRIANGLE: typeof IN_A_ROW = {
   paper: NARROW,
-  sheet: { width: 173, height: 120 },
-  stored: { x: 92.5, y: 10 },
+  sheet: { width: 173, height: 102 },
+  stored: { x: 92.5, y: 6 },
   copies: [
-    { x: 0, y: 174 },
-    { x: 185, y: 174 },
+    { x: 0, y: 142 },
+    { x: 185, y: 142 },
   ],
   wires: [
-    { x: 128, y: 174, width: 0, height: -44 },
-    { x: 230, y: 174, width: 0, height: -44 },
+    { x: 128, y: 142, width: 0, height: -34 },
+    { x: 230, y: 142, width: 0, height: -34 },
   ],
-  parcel: { width: 48, height: 26 },
-  head: 36,
-  row: 27,
+  parcel: { width: 48, height: 22 },
+  head: 29,
+  row: 24,
   pad: 10,
   large: 16,
   small: 12,
@@ -96,9 +97,11 @@ function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
     ];
   });
   // Copies come out from under it.
-  return [...copies, ...storedMarks(setting), ...messageMarks(setting)].filter(({ layer }) =>
-    show.has(layer),
-  );
+  return [
+    ...copies,
+    ...storedMarks(setting, termOfKind(view.id)?.name[lang] ?? view.type),
+    ...messageMarks(setting),
+  ].filter(({ layer }) => show.has(layer));
 }
 
 /** `Ann` of `ann.yaml`. */
@@ -153,10 +156,10 @@ function rowOf({ form, fields }: Setting, sheet: Area, lines: Lines, field: stri
   };
 }
 
-function storedMarks(setting: Setting): Mark[] {
+function storedMarks(setting: Setting, kind: string): Mark[] {
   const { view, form, say, fields } = setting;
   const area = { ...form.stored, ...form.sheet };
-  const name = `${view.type} ${view.name}`;
+  const name = `${kind} ${view.name}`;
   const rows = fields.map((field): Mark => {
     const value = view.stored[field] ?? '–';
     const author = view.copies.find(
@@ -227,7 +230,8 @@ function copyMarks(setting: Setting, copy: Copy, area: Area): Mark[] {
 /** What is sent shows the version that it names; it goes in, or comes back. */
 function wayMarks({ form, say, view }: Setting, copy: Copy, wire: Area): Mark[] {
   const { file, sent, lines } = copy;
-  if (sent === null) return [];
+  const line = { ...wire, key: `wire ${file}`, look: 'line', layer: 'copies', span: ON_ARRIVAL };
+  if (sent === null) return [line];
   const { width, height } = form.parcel;
   const at = (share: number) => ({
     x: wire.x + wire.width * share - width / 2,
@@ -245,8 +249,7 @@ function wayMarks({ form, say, view }: Setting, copy: Copy, wire: Area): Mark[] 
     words: saying(version, form.paper.type, 'mono'),
   };
   const key = `${sent.number} ${sent.state}`;
-  const line = { ...wire, key: `wire ${file}`, look: 'line', layer: 'copies' };
-  if (sent.state === 'accepted') return [{ ...parcel, ...at(0.5), key, via: [at(1.4)] }];
+  if (sent.state === 'accepted') return [line, { ...parcel, ...at(0.5), key, via: [at(1.4)] }];
   const standing = { ...at(0.5), key: `${key} there`, span: ON_ARRIVAL };
   if (sent.state === 'waiting')
     return [
@@ -263,7 +266,7 @@ function wayMarks({ form, say, view }: Setting, copy: Copy, wire: Area): Mark[] 
       ...standing,
       look: 'leaf denied',
       layer: 'answers',
-      words: saying(isOld ? '≠' : '✕', form.large, 'no'),
+      words: saying(isOld ? '≠' : '✕', form.large + 4, 'no'),
       is: { entity: `${file}-sent`, label },
     },
   ];
