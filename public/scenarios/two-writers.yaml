@@ -16,6 +16,7 @@ seed: 42
 until: 28s
 rate: 1
 cluster:
+  etcd: { members: 1 }
   nodes: [{ name: node-a, images: ["shop:1", "shop:2"] }]
   images: { "shop:1": { missing: false }, "shop:2": { missing: false } }
 objects:
