@@ -70,6 +70,7 @@ export const CARDS: Readonly<
   pod: object,
   deployment: object,
   replicaset: object,
+  daemonset: object,
   node: object,
   persistentvolumeclaim: object,
   persistentvolume: object,

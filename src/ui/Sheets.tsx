@@ -12,6 +12,8 @@ export interface Sheets {
   /** Of its figure, and of its scenery. */
   readonly name: string;
   readonly caption: Readonly<Record<FigureProps['lang'], string>>;
+  /** What stands in its panel while there is nothing to draw, and why. */
+  readonly empty: Readonly<Record<FigureProps['lang'], readonly [string, why: string]>>;
   readonly layout: (input: SheetInput) => Mark[];
 }
 
@@ -70,6 +72,25 @@ export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheet
   );
 }
 
+function vacancy({ empty }: Sheets, { lang, isNarrow }: SheetInput): Mark[] {
+  const { width, height, type } = isNarrow ? NARROW : WIDE;
+  const [text, label] = empty[lang];
+  const words = [word(text, width / 2, height / 2, type, 'middle quiet')];
+  return [
+    {
+      key: 'empty',
+      look: 'plain',
+      layer: '',
+      x: 0,
+      y: 0,
+      width,
+      height,
+      words,
+      is: { entity: 'empty', label },
+    },
+  ];
+}
+
 /** For what a mark says when it is clicked. */
 const LINE = 24;
 
@@ -89,7 +110,10 @@ export function SheetPanel(
   };
   const instant = { at: frame.at, objects: new Map(scenery) };
   const room = { ...size, x: 2, y: 0, width: size.width - 4 };
-  const drawn = staged(sheets, { instant, size, room, show, lang, selection });
+  const layout = instant.objects.has(sheets.name)
+    ? sheets.layout
+    : (input: SheetInput) => vacancy(sheets, input);
+  const drawn = staged({ ...sheets, layout }, { instant, size, room, show, lang, selection });
   function onSelect(id: string | null): void {
     setSelection(id);
     if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });

@@ -27,7 +27,8 @@ describe('the path', () => {
 
   it('goes from lesson to lesson, past those beside it, and ends', () => {
     const behind = (id: string) => nextLesson(id, SHIPPED.map(entryOf));
-    expect(behind('revisions-watch')).toBe('first-election');
+    expect(behind('revisions-watch')).toBe('two-writers');
+    expect(behind('two-writers')).toBe('first-election');
     expect(behind('first-election')).toBe('minority-leader');
     expect(behind('split-vote')).toBe('minority-leader');
     // Only behind the last one with scenes does it lead into Explore.

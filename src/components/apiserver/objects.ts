@@ -6,6 +6,7 @@ import type {
   StorageClass,
 } from '../../kube/storage';
 import type {
+  DaemonSet,
   Deployment,
   KubeObject,
   Node,
@@ -90,6 +91,7 @@ export interface NodeView {
 type Listed =
   | PersistentVolumeClaim
   | PersistentVolume
+  | DaemonSet
   | StorageClass
   | CSINode
   | PodDisruptionBudget
@@ -196,6 +198,10 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
         ? 'Terminating'
         : (object.status?.phase ?? '');
       return [phase, phase !== 'Bound' && phase !== 'Available'];
+    }
+    case 'DaemonSet': {
+      const { numberReady = 0, desiredNumberScheduled = 0 } = object.status ?? {};
+      return [`${numberReady}/${desiredNumberScheduled}`, numberReady < desiredNumberScheduled];
     }
     case 'StorageClass':
       return [object.volumeBindingMode ?? ''];

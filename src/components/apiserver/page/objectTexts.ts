@@ -63,6 +63,7 @@ export const exploreTexts = {
     pods: 'Pods',
     nodes: 'Nodes',
     listed: {
+      DaemonSet: 'DaemonSets',
       PersistentVolumeClaim: 'Claims',
       PersistentVolume: 'Volumes',
       StorageClass: 'Storage classes',
@@ -100,6 +101,7 @@ export const exploreTexts = {
     pods: '파드',
     nodes: '노드',
     listed: {
+      DaemonSet: '데몬셋',
       PersistentVolumeClaim: '클레임',
       PersistentVolume: '볼륨',
       StorageClass: '스토리지 클래스',

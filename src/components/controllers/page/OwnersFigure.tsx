@@ -10,12 +10,16 @@ import {
   word,
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../panel';
-import type { Owner } from '../chain';
 import type { OwnersView } from '../inquiries';
+import type { Owner } from '../ownerChain';
 
 export const sheets: Sheets = {
   name: 'owners',
   caption: { en: 'From an owner down to its pods', ko: '소유자에서 파드까지' },
+  empty: {
+    en: ['Nobody wants pods now.', 'Apply a Deployment, and its chain is drawn here.'],
+    ko: ['지금은 파드를 원하는 쪽이 없어요.', '디플로이먼트를 적용하면 여기에 그려져요.'],
+  },
   layout,
 };
 

@@ -15,6 +15,10 @@ import type { CopiesView, Copy, Lines } from '../inquiries';
 export const sheets: Sheets = {
   name: 'copies',
   caption: { en: 'A stored object and its copies', ko: '저장된 오브젝트와 그 사본' },
+  empty: {
+    en: ['Nobody has read a copy yet.', 'A scenario reads one with the verb save.'],
+    ko: ['아직 아무도 사본을 읽지 않았어요.', '시나리오의 save 동작으로 읽어요.'],
+  },
   layout,
 };
 

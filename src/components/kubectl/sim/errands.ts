@@ -11,6 +11,7 @@ import { isFields, mergePatched, strategicPatched } from '../../apiserver/sim/pa
 import { groupOf } from '../../apiserver/sim/status';
 import type { Heard, Manifest, Named, Order, SavedFile } from '../types';
 import { type Fault, ownWords, refusedWith } from './complaints';
+import { labelled, tainted } from './nodePatches';
 import { type Fields, patchFor } from './threeWayPatch';
 
 /**
@@ -508,7 +509,7 @@ function* replace(terminal: Terminal, manifest: Manifest, file: string): Errand 
     const { metadata } = seen.body as KubeObject;
     body = { ...body, metadata: { ...body.metadata, resourceVersion: metadata.resourceVersion } };
   }
-  const query = 'fieldManager=kubectl-replace&fieldValidation=Strict';
+  const query = queryOf('kubectl-replace');
   const done = yield* ask({ method: 'PUT', path: `${path}?${query}`, body });
   if (hasGoneWell(terminal, done, context)) terminal.print(`${nameOf(kind, name)} replaced`);
 }
@@ -554,9 +555,6 @@ function* cordon(terminal: Terminal, { verb, node }: Cordoning): Errand {
 }
 
 type Marking = Extract<Order, { verb: 'label' | 'taint' }>;
-/** The patch and the word that is printed after it, or why kubectl sends none. */
-type Marked = { readonly body: object; readonly done: string } | string;
-
 function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
   const path = pathOf({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
   const seen = yield* ask({ method: 'GET', path });
@@ -571,53 +569,6 @@ function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
     body: marked.body,
   });
   if (hasGoneWell(terminal, done)) terminal.print(`node/${node} ${marked.done}`);
-}
-
-/** kubectl pkg/cmd/label, which calls it `unlabeled` when the object has become shorter. */
-function labelled(terminal: Terminal, { metadata }: Node, changes: readonly string[]): Marked {
-  const before = new Map(Object.entries(metadata.labels ?? {}));
-  const labels: Record<string, string | null> = {};
-  let growth = 0;
-  for (const change of changes) {
-    const [key = '', value] = change.replace(/-$/, '').split('=');
-    const old = before.get(key);
-    if (value === undefined && old === undefined) terminal.print(`label "${key}" not found.`);
-    if (value === old) continue;
-    if (value !== undefined && old !== undefined)
-      return `'${key}' already has a value (${old}), and --overwrite is false`;
-    labels[key] = value ?? null;
-    growth += `"${key}":"${value ?? old}",`.length * (value === undefined ? -1 : 1);
-  }
-  if (Object.keys(labels).length === 0) return { body: {}, done: 'not labeled' };
-  return { body: { metadata: { labels } }, done: growth < 0 ? 'unlabeled' : 'labeled' };
-}
-
-/** kubectl pkg/cmd/taint: new ones come first, and the list is sent whole. */
-function tainted({ metadata, spec }: Node, changes: readonly string[]): Marked {
-  const read = (change: string) => {
-    const [pair = '', effect = ''] = change.replace(/-$/, '').split(':');
-    const [key = '', value] = pair.split('=');
-    return { key, ...(value && { value }), effect };
-  };
-  type Read = ReturnType<typeof read>;
-  const is =
-    ({ key, effect }: Read) =>
-    (one: Read) =>
-      one.key === key && [one.effect, ''].includes(effect);
-  const before = spec?.taints ?? [];
-  const added = changes.filter((one) => !one.endsWith('-')).map(read);
-  const removed = changes.filter((one) => one.endsWith('-')).map(read);
-  const twice = added.filter((one) => before.some(is(one))).map(({ key }) => key);
-  if (twice.length > 0)
-    return `node ${metadata.name} already has ${twice.join()} taint(s) with same effect(s) and --overwrite is false`;
-  const absent = removed.find((one) => !before.some(is(one)));
-  if (absent !== undefined)
-    return `taint "${absent.key}${absent.effect && `:${absent.effect}`}" not found`;
-  const taints = [...added, ...before.filter((one) => !removed.some((gone) => is(gone)(one)))];
-  return {
-    body: { spec: { taints: taints.length === 0 ? null : taints } },
-    done: added.length === 0 ? 'untainted' : removed.length === 0 ? 'tainted' : 'modified',
-  };
 }
 
 /** Passes warnings on, and tells what was refused. */

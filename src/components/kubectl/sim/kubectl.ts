@@ -12,8 +12,9 @@ import {
   settled,
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
+import { lineOf } from '../commandLine';
 import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from '../types';
-import { lineOf, spoken } from '../verbs';
+import { spoken } from '../verbs';
 import { printComplaints } from './complaints';
 import { errandOf, type Terminal, type Wish } from './errands';
 

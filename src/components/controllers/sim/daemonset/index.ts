@@ -14,7 +14,7 @@ import {
   revisionsOf,
   rewrite,
   snapshot,
-} from '../history';
+} from '../controllerRevisions';
 import {
   aggregated,
   allKnown,
@@ -55,6 +55,7 @@ import {
 /** Keeps one pod on each node that a DaemonSet is meant for (pkg/controller/daemon). */
 export const daemonSetController = controller<Memory>({
   name: 'daemonset-controller',
+  account: 'daemon-set-controller',
   workers: 2,
   retries: Number.POSITIVE_INFINITY,
   memory: { expected: SortedMap.of(), failures: SortedMap.of() },

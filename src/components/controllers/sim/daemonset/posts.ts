@@ -9,8 +9,8 @@ import type {
 } from '../../../../kube/types';
 import { isWanted } from '../../../scheduler/sim/plugins/nodeAffinity';
 import { tolerates } from '../../../scheduler/sim/taints';
+import { hashOf, REVISION_HASH } from '../controllerRevisions';
 import { partOf } from '../deployment/rollout';
-import { hashOf, REVISION_HASH } from '../history';
 import { hasEnded, isActive, isReady, untilAvailable } from '../pods';
 import type { Job } from '../syncing';
 
