@@ -14,8 +14,8 @@ import {
   the,
   verb,
 } from '../verb';
-import { flagsOf, lineOf, STDIN } from './commandLine';
 import { manifests, speaker } from './schema';
+import { flagsOf, lineOf, STDIN } from './typedLine';
 import type { KubectlBody, Manifest, Named, Order, Speaker } from './types';
 
 /** What is done to a Kubernetes cluster from outside: through its API server, as everybody does it. */

@@ -12,7 +12,7 @@ import {
   settled,
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
-import { lineOf } from '../commandLine';
+import { lineOf } from '../typedLine';
 import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from '../types';
 import { spoken } from '../verbs';
 import { printComplaints } from './complaints';
