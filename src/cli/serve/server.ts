@@ -4,6 +4,8 @@ import { createServer as createSecureServer } from 'node:https';
 import { createServer as createPort, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
+import { isOwnToken } from '../../components/apiserver/sim/access/authentication';
+import type { ApiServerState } from '../../components/apiserver/types';
 import { carry, refuse } from './door';
 import type { Follower } from './follower';
 import type { LiveRun } from './liveRun';
@@ -98,9 +100,9 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
     const isRun = path === RUN_PATH;
     if (isRun || API.test(path)) {
       const isOwner = shows(request, token);
-      // Another token is for the cluster to judge. Without any, a page from elsewhere could make a browser write here.
+      // The cluster judges its own tokens. Strangers leave no trace in the run: any page can make a browser ask here.
       const other = /^bearer (\S{1,4000})$/i.exec(request.headers.authorization ?? '')?.[1];
-      if (!isOwner && (isRun || other === undefined)) {
+      if (!isOwner && (isRun || other === undefined || !knows(live, other))) {
         refuse(response, 401, 'Unauthorized', 'Unauthorized');
         return;
       }
@@ -126,6 +128,12 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
       else refuse(response, 500, 'InternalError', error instanceof Error ? error.message : '');
     });
   };
+}
+
+function knows({ present }: LiveRun, token: string): boolean {
+  return [...present.entities].some(
+    ([id, { state }]) => id.startsWith('apiserver/') && isOwnToken(state as ApiServerState, token),
+  );
 }
 
 function isOwnHost({ headers, socket }: IncomingMessage): boolean {

@@ -27,6 +27,7 @@ const booted = new KubeCluster({ ready: 0 });
 for (const id of booted.entities(/^(scheduler|controllers|kubelet)\//))
   booted.tell(id, { type: 'STOP' });
 booted.until(4);
+booted.create('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
 
 describe('a strategic merge patch', () => {
   const patched = (type: string, before: object, patch: object) =>

@@ -27,6 +27,23 @@ export interface Step {
 }
 export type Said = Pick<Step, 'stdout' | 'stderr' | 'exit'>;
 
+/** The recorded server let everybody read these paths, as OpenShift's builds do; upstream's 1.34.3 does not. */
+const WELL_KNOWN = [
+  {
+    kind: 'ClusterRole',
+    rules: [{ verbs: ['get'], nonResourceURLs: ['/.well-known', '/.well-known/*'] }],
+  },
+  {
+    kind: 'ClusterRoleBinding',
+    roleRef: { kind: 'ClusterRole', name: 'well-known' },
+    subjects: [{ kind: 'Group', name: 'system:authenticated' }],
+  },
+].map((one) => ({
+  ...one,
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  metadata: { name: 'well-known' } as KubeObject['metadata'],
+}));
+
 /** kubectl and a fresh simulated cluster, command after command. */
 export class Conversation {
   private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
@@ -67,7 +84,8 @@ export class Conversation {
     });
     if ('taken' in session) throw new Error('any free port will do');
     const conversation = new Conversation(session, pace, clients);
-    for (const object of setup) if (object.kind !== 'Node') await conversation.create(object);
+    for (const object of [...WELL_KNOWN, ...setup])
+      if (object.kind !== 'Node') await conversation.create(object);
     return conversation;
   }
 
@@ -111,6 +129,11 @@ export class Conversation {
     if (words !== '') {
       const seconds = { 'half a': 0.5, one: 1, two: 2 }[words] ?? 1;
       runTo(live, live.now + seconds * SECOND);
+      return;
+    }
+    // Refusals never come to rest: by the ages in the recordings, they went on after about a second.
+    if (wait.endsWith('reported the refusal')) {
+      runTo(live, live.now + SECOND);
       return;
     }
     const end = live.now + LONGEST;
