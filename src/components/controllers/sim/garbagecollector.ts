@@ -52,6 +52,8 @@ const OWNERS: Readonly<Record<string, Cache>> = {
   ServiceAccount: 'serviceaccounts',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
+  DaemonSet: 'daemonsets',
+  ControllerRevision: 'controllerrevisions',
   PodDisruptionBudget: 'poddisruptionbudgets',
   PersistentVolumeClaim: 'persistentvolumeclaims',
   ...OF_CLUSTER,

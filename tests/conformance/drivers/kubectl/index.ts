@@ -10,9 +10,7 @@ const KINDS = new Set(SERVED.map(({ kind }) => kind));
 /** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   APIService: 'apiservices?',
-  ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
-  DaemonSet: 'ds|daemonsets?',
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Job: 'jobs?',
@@ -33,7 +31,7 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 };
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
-const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'DaemonSet', 'Job', 'StatefulSet']);
+const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 
