@@ -7,8 +7,8 @@ import { canonicalJson } from '../../../src/kernel/json';
 import { pathOf } from '../../../src/kube/api';
 import type { Pod, Service, Status } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
-import { partsFor } from '../../support/parts';
 import { MORE, RICH } from '../../support/manifests';
+import { partsFor } from '../../support/parts';
 
 /** Of the kinds in MORE every so many damages are tried each day. */
 const STRIDE = process.env.ORRERY_FULL === '1' ? 1 : 16;

@@ -94,6 +94,7 @@ function drawn({ kind, apiVersion }: Kind, all: string, rich: KubeObject): Ask {
     () => patch(oneOf(['apply-patch+yaml', 'strategic-merge-patch+json']), body),
     () => patch('json-patch+json', [operation(), ...some(oneOf([operation, junk]))]),
     () => ({ method: oneOf(['GET', 'DELETE']), path: `${oneOf([all, one])}?${query()}` }),
+    () => ({ method: 'DELETE', path: one, body: mutated('DeleteOptions', {}) }),
     () => ({
       method: oneOf(METHODS),
       path: `${oneOf([all, one, `${one}/${oneOf(SUBRESOURCES)}`])}?${query()}`,
@@ -127,8 +128,8 @@ test.each(KINDS)('fuzzed bodies, paths and patches of $kind', (kind) => {
     const cluster = (ask.method === 'POST' && ask.path === all ? empty : holding).fork();
     try {
       const { code, body } = cluster.ask(ask.method, ask.path, ask.body, ask.headers);
-      // A path that nobody serves is refused in plain text by the real one, too.
-      if (code >= 400 && body !== '404 page not found\n')
+      // A path that nobody serves, and a group without a user, are refused in plain text by the real one, too.
+      if (code >= 400 && !/^404 page not found|without impersonating a user/.test(String(body)))
         expect(body as Status).toMatchObject({ kind: 'Status', code });
       if (code >= 400 || ask.method === 'GET') continue;
       cluster.for(0.1);

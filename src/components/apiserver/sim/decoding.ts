@@ -108,12 +108,13 @@ function scalar(go: string, isOne: (value: unknown) => boolean): Reader {
 function mismatch(value: unknown, go: string, at: Place, reading: Reading): undefined {
   if (reading.error !== '') return undefined;
   const isNumber = typeof value === 'number' && go.startsWith('int');
-  const found = isNumber ? `number ${value}` : kindOf(value);
+  const found = isNumber ? `number ${value}` : jsonTypeOf(value);
   reading.error = `json: cannot unmarshal ${found} into Go struct field ${at.struct}.${at.path} of type ${go}`;
   return undefined;
 }
 
-function kindOf(value: unknown): string {
+/** As Go's decoder calls what it has found. */
+export function jsonTypeOf(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }

@@ -1,3 +1,4 @@
+import { decodeAs } from './decoding';
 import type { ApiRequest } from '../../../kube/api';
 import { pathOf } from '../../../kube/api';
 import { sinceStart, timestamp } from '../../../kube/time';
@@ -36,7 +37,7 @@ function optionsOf({ request, info }: InFlight): DeleteOptions {
   return {
     ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds: Number(gracePeriodSeconds) }),
     ...(propagationPolicy !== undefined && { propagationPolicy }),
-    ...(request.body as DeleteOptions | undefined),
+    ...(decodeAs('DeleteOptions', request.body ?? {}).value as DeleteOptions | undefined),
   };
 }
 

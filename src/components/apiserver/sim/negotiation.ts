@@ -1,8 +1,9 @@
 import type { Status, StatusCause } from '../../../kube/types';
 import { forbiddenField, invalidValue, required, unsupported } from '../kinds/causes';
 import type { InFlight } from '../types';
+import { decodeAs } from './decoding';
 import { isFields } from './patching';
-import { failure, invalid } from './status';
+import { badRequest, failure, invalid, unknownError } from './status';
 
 /** Formats and options of a request: what a client may send, and what it wants back (endpoints/handlers/negotiation). */
 
@@ -79,8 +80,17 @@ export function checkOptions(flight: InFlight): Status | null {
   const { verb, query } = flight.info;
   const kind = OPTIONS[verb];
   if (kind === undefined) return null;
-  const causes = ['create', 'update', 'patch'].includes(verb) ? managerCauses(flight) : [];
   const { body } = flight.request;
+  for (const name of kind === 'DeleteOptions'
+    ? ['gracePeriodSeconds']
+    : kind === 'ListOptions'
+      ? ['limit', 'timeoutSeconds']
+      : [])
+    if (!/^[-+]?\d+$/.test(query[name] ?? '0'))
+      return badRequest(`strconv.ParseInt: parsing ${JSON.stringify(query[name])}: invalid syntax`);
+  const unread = kind === 'DeleteOptions' && isFields(body) ? decodeAs(kind, body).error : '';
+  if (unread !== '') return unknownError(unread);
+  const causes = ['create', 'update', 'patch'].includes(verb) ? managerCauses(flight) : [];
   const told = kind === 'DeleteOptions' && isFields(body) ? body.dryRun : undefined;
   const dryRun = Array.isArray(told) ? told : [query.dryRun ?? 'All'];
   if (kind !== 'ListOptions' && dryRun.some((one) => one !== 'All'))

@@ -32,8 +32,13 @@ export function mergePatched(before: unknown, patch: unknown): unknown {
 export function jsonPatched(before: object, patch: readonly unknown[]): Patched {
   // The library changes what it is given.
   const value = structuredClone(before);
-  const failed = applyPatch(value, patch as Operation[]).find((error) => error !== null);
-  return { value, error: failed?.message ?? '' };
+  try {
+    const failed = applyPatch(value, patch as Operation[]).find((error) => error !== null);
+    return { value, error: failed?.message ?? '' };
+  } catch (error) {
+    // Some faults of a patch it throws instead of telling them.
+    return { value, error: String(error) };
+  }
 }
 
 /** What the API's source says of the fields of a type, written by scripts/goTypes.ts. */

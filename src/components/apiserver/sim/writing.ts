@@ -11,7 +11,7 @@ import type { InFlight, Reply, Verdict } from '../types';
 import { mutate, mutatedBy, shownOf } from './admission/chain';
 import { namespaceOf } from './admission/plugin';
 import { doubtsIn, parseBody, strictText } from './bodyText';
-import { decodeKind } from './decoding';
+import { decodeKind, jsonTypeOf } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
@@ -466,10 +466,16 @@ function patched(flight: InFlight, expected: Expected, before: KubeObject): Type
   const decoded = (value: unknown, doubts?: readonly string[]) =>
     typed(flight, expected, value, (why) => wrong(canonicalJson(value), why), doubts);
   if (type === 'application/json-patch+json') {
-    if (!Array.isArray(body))
-      return refused(
-        badRequest('json: cannot unmarshal object into Go value of type jsonpatch.Patch'),
+    const unread = (value: unknown, go: string) =>
+      refused(
+        badRequest(
+          `error decoding patch: json: cannot unmarshal ${jsonTypeOf(value)} into Go value of type ${go}`,
+        ),
       );
+    if (!Array.isArray(body)) return unread(body, '[]handlers.jsonPatchOp');
+    const odd = body.find((one) => !isFields(one));
+    if (odd !== undefined)
+      return odd === null ? refused(REJECTED) : unread(odd, 'handlers.jsonPatchOp');
     const { value, error } = jsonPatched(before, body);
     if (error !== '') return refused(REJECTED);
     const unknown = body.flatMap((one, i) =>
