@@ -23,3 +23,43 @@ export const map = figure({
   asks: 'below',
   load: () => import('./ClusterFigure'),
 });
+
+/** Every stage that a request has passed, and why. */
+export const pipeline = panel({
+  name: 'pipeline',
+  title: { en: 'Requests', ko: '요청' },
+  area: 'main',
+  least: { width: 680, height: 420 },
+  half: { width: 340, height: 340 },
+  isLong: true,
+  insteadOf: 'cluster',
+  offered: ({ kube }) => kube !== null,
+  asked: {
+    open: { en: 'Show the way of requests', ko: '요청 파이프라인 보기' },
+    close: { en: 'Close the way of requests', ko: '요청 파이프라인 닫기' },
+    words: 'pipeline apiserver refused forbidden rbac admission 거절 인증 인가 승인',
+  },
+  load: () => import('./gate/PipelinePanel'),
+});
+
+/** The same in five stations. A layer that is called as a switch points at it. */
+export const gate = figure({
+  name: 'gate',
+  layers: ['stations', 'request', 'rights', 'quota', 'names', 'switches', 'file', 'allow-privileged', 'token-auth-file', 'cors-allowed-origins', 'apiserver-count'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./gate/GateFigure'),
+});
+
+/** That figure, on the viewer's branch. */
+export const stations = panel({
+  name: 'gate',
+  title: { en: 'Picture', ko: '그림' },
+  area: 'main',
+  least: { width: 680, height: 360 },
+  half: { width: 340, height: 260 },
+  insteadOf: 'cluster',
+  figure: 'gate',
+  offered: ({ kube }) => kube !== null,
+  load: async () => ({ default: (await import('./gate/GateFigure')).GatePicture }),
+});

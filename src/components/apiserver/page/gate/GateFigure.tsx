@@ -1,0 +1,68 @@
+import '../cluster.css';
+import './gate.css';
+import { useState } from 'react';
+import { useAsked } from '../../../../ui/asking';
+import { Drawing } from '../../../../ui/Drawing';
+import { useOrreryState } from '../../../../ui/orrery';
+import type { FigureProps, PanelProps } from '../../../panel';
+import { drawCluster } from '../drawCluster';
+import { layoutGate } from './gateLayout';
+import { texts } from './gateTexts';
+
+/** The request pipeline as a lesson's picture. */
+export default function GateFigure(props: FigureProps) {
+  const { instant, show, ever = show, glide, lang, variant, onSelect } = props;
+  const [gate, coming] = [instant.objects.get('gate'), glide?.objects.get('gate')];
+  if (gate?.kind !== 'gate') return null;
+  const next = coming?.kind === 'gate' ? { gate: coming, share: glide?.share ?? 0 } : null;
+  return (
+    <div className={`cluster-map gate-map story ${variant}`}>
+      <Drawing
+        className="cluster-drawing"
+        caption={texts[lang].caption}
+        marks={layoutGate({ ...props, gate, ever, next, texts: texts[lang] })}
+        draw={drawCluster}
+        scale={1}
+        onSelect={onSelect}
+      />
+    </div>
+  );
+}
+
+/** Those that point at one switch belong to their sentence. */
+const LASTING = ['rights', 'quota', 'names', 'switches', 'file'];
+/** With less room than this it is drawn smaller. */
+const LEAST = { width: 980, height: 420 };
+/** For what a mark says when it is clicked. */
+const LINE = 44;
+
+/** The picture that a lesson has ended on, at the cursor of whichever branch. */
+export function GatePicture({ size, side, variant }: PanelProps) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
+  const [selection, setSelection] = useState<string | null>(null);
+  const gate = new Map(useAsked('scenery', { figure: 'gate' }, side)).get('gate');
+  if (gate?.kind !== 'gate') return <div data-busy />;
+  const last = lesson?.at(-1)?.scene?.show ?? [];
+  const show = new Set(['stations', 'request', ...last.filter((one) => LASTING.includes(one))]);
+  const isNarrow = size.width < 620;
+  const height = variant === 'article' ? 370 : size.height - LINE;
+  const scale = Math.max(0.5, isNarrow ? Math.min(1, height / 370) : Math.min(1, size.width / LEAST.width, height / LEAST.height));
+  const paper = { width: Math.floor(isNarrow ? size.width : size.width / scale), height: Math.floor(height / scale) };
+  const margin = isNarrow ? 1 : 16;
+  const room = { ...paper, x: margin, y: 0, width: paper.width - 2 * margin };
+  const marks = layoutGate({ gate, size: paper, room, show, ever: show, next: null, selection, texts: texts[lang] });
+  return (
+    <div className="cluster-map gate-map story">
+      <Drawing
+        className="cluster-drawing"
+        caption={texts[lang].caption}
+        marks={marks}
+        draw={drawCluster}
+        scale={scale}
+        onSelect={setSelection}
+      />
+      <p aria-live="polite">{marks.things.find(({ id }) => id === selection)?.label}</p>
+    </div>
+  );
+}
