@@ -1,4 +1,5 @@
 import type { Chart } from '../kernel/machine';
+import type { Limit } from '../kernel/run';
 import type { ChartShape } from '../kernel/shape';
 import type {
   Body,
@@ -425,6 +426,8 @@ export interface Past {
   worldAt(step: number): ClusterWorld;
   /** Runs the event behind `step` again, for whoever listens to how it happens. */
   rerun(step: number): void;
+  /** Plays on from a world that never was; the run stays as it is. */
+  suppose(world: ClusterWorld, limit: Limit): ClusterWorld;
   /** An event in the words of the timeline. */
   view(event: SimEvent): EventView;
 }

@@ -1,4 +1,5 @@
 import { assert } from '../kernel/assert';
+import type { GateView } from './apiserver/gateScenery';
 import { apiserverNames } from './apiserver/names';
 import type { ObjectView } from './apiserver/objects';
 import { apiserverSeen } from './apiserver/observe';
@@ -286,6 +287,7 @@ export type ViewObject =
   | ReaderView
   | ObjectView
   | ApiServerView
+  | GateView
   | SchedulerView
   | PlacementView
   | ControllersView

@@ -15,7 +15,7 @@ import { machinesOf } from '../components/machines';
 import { viewNetwork } from '../components/network/observe';
 import type { NetworkView } from '../components/network/types';
 import { viewEvent } from '../components/observe';
-import { runUntil } from '../kernel/run';
+import { type Limit, runUntil } from '../kernel/run';
 import { ModelError, nextDue } from '../kernel/step';
 import type { Micros, Occurrence, SimEvent } from '../kernel/types';
 import { alsoDoing, compile } from '../scenario/compile';
@@ -205,6 +205,11 @@ export class History {
   /** Runs the event behind `step` again, for whoever listens to how it happens. */
   rerun(step: number): void {
     runUntil(this.system, this.worldAt(step), { step: step + 1 });
+  }
+
+  /** Plays on from a world that never was; the run stays as it is. */
+  suppose(world: ClusterWorld, limit: Limit): ClusterWorld {
+    return runUntil(this.system, world, limit);
   }
 
   /** What its components have not taken of the document, so far. */

@@ -9,6 +9,8 @@ import { type Explanation, explanation, type Reason as ReasonOf, short } from '.
 import { labelOfRequest } from '../kubeTalk';
 import { lastNoted } from '../noted';
 import { type Change, changesOf, decisionOf } from './apiChanges';
+import { castOf, gateOf } from './gateScenery';
+import { type PipelineAsk, pipelineOf } from './passages';
 import { KINDS } from './kinds';
 import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
@@ -50,12 +52,18 @@ export const answers = {
     kubeObject: objectAnswer,
     /** What an API server has answered last, the newest first; leases are renewed all the time and left out. */
     apiAnswers: lastAnswers,
+    /** Requests stage by stage, and who could send another one. */
+    pipeline: (moment: Moment, ask: PipelineAsk) => ({ ...pipelineOf(moment, ask), cast: castOf(moment) }),
   },
   /** `made/pod/default/web`: why it is there. `ended/pod/default/web`: why it goes, or is gone. */
   explain(moment, selection) {
     const [, about, id = ''] = /^(made|ended)\/(.+)$/.exec(selection) ?? [];
     if (about === undefined) return null;
     return about === 'made' ? explainMade(moment, id) : explainEnd(moment, id);
+  },
+  *scenery(moment, { figure }) {
+    const gate = figure === 'gate' ? gateOf(moment) : null;
+    if (gate !== null) yield ['gate', gate];
   },
 } satisfies Answers;
 

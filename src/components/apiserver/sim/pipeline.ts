@@ -132,6 +132,19 @@ function keep(turn: ServerTurn, flight: InFlight): void {
   turn.state = { ...turn.state, inFlight: next };
 }
 
+type Listener = (flight: InFlight, answer: Reply) => void;
+let listener: Listener | null = null;
+
+/** Tells of each request that is answered during `play`. No world and no event depends on it. */
+export function overhear(listen: Listener, play: () => void): void {
+  listener = listen;
+  try {
+    play();
+  } finally {
+    listener = null;
+  }
+}
+
 /** The answer leaves, and the request is over. */
 export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { request, stage, warnings } = flight;
@@ -139,6 +152,7 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
   const why = code >= 400 ? { stage, message: (body as Status).message ?? '' } : {};
+  listener?.(flight, answer);
   note(turn, 'replied', {
     request: request.id,
     method: request.method,

@@ -1,0 +1,379 @@
+import { isSameJson } from '../../kernel/json';
+import type { SimEvent } from '../../kernel/types';
+import type { ApiRequest } from '../../kube/api';
+import type { KubeObject, Status } from '../../kube/types';
+import type { ClusterWorld, Moment, Past } from '../contract';
+import { runIndex } from '../noted';
+import { optionsOf } from './sim/options';
+import { overhear } from './sim/pipeline';
+import { nextStage } from './sim/requestChart';
+import { infoOf } from './sim/requestInfo';
+import type { ApiServerState, InFlight, Reply, Stage } from './types';
+
+/**
+ * What became of a request, stage by stage. A run keeps nothing for this: the event in which it was answered is played
+ * once more while somebody listens.
+ */
+export interface Passage extends Pick<ApiRequest, 'id' | 'method' | 'path'> {
+  readonly verb: string;
+  /** `create pods/web`. */
+  readonly wish: string;
+  /** What it shows, the site whose script has sent it, and whom the server takes it for; '' = none. */
+  readonly token: string;
+  readonly certificate: string;
+  readonly origin: string;
+  readonly user: string;
+  /** Where it waits or was answered; null = it is in no server. */
+  readonly stage: Step | null;
+  readonly steps: readonly {
+    readonly stage: Step;
+    readonly fate: Fate;
+    /** In the server's words, what matters most first. */
+    readonly facts: readonly string[];
+    readonly changes: readonly Difference[];
+  }[];
+  /** The admission plugin that has refused it; '' = none. */
+  readonly refuser: string;
+  readonly answer: {
+    readonly code: number;
+    readonly reason: string;
+    readonly message: string;
+    /** Headers, warnings and body; a list is left out. */
+    readonly verbatim: string;
+    /** A browser lets a page of that origin read it. */
+    readonly isForPage: boolean;
+  } | null;
+}
+export type Step = Exclude<Stage, 'answered'>;
+/** `idle` = there was nothing to do, `ahead` = it has not come so far. */
+export type Fate = 'passed' | 'idle' | 'stopped' | 'waiting' | 'ahead';
+interface Difference {
+  readonly by: string;
+  readonly lines: readonly string[];
+}
+
+interface Arrival {
+  readonly request: ApiRequest;
+  readonly event: SimEvent;
+  answered: { readonly event: number; readonly code: number } | null;
+  /** What was computed of it, by the option that was changed; '' = none. */
+  known?: Map<string, Passage | null>;
+  /** As it found it; looked up once. */
+  server?: ApiServerState;
+}
+
+const arrivalsOf = runIndex(
+  () => ({ all: [] as Arrival[], open: new Map<string, Arrival>() }),
+  ({ all, open }, event) => {
+    if (!event.to.startsWith('apiserver/')) return;
+    if (event.body.type === 'ApiRequest') {
+      const arrival = { request: event.body as ApiRequest, event, answered: null };
+      all.push(arrival);
+      open.set(arrival.request.id, arrival);
+    }
+    for (const { reason, data } of event.notes) {
+      const arrival = reason === 'replied' ? open.get(String(data.request)) : undefined;
+      if (arrival === undefined) continue;
+      arrival.answered = { event: event.id, code: Number(data.code) };
+      open.delete(arrival.request.id);
+    }
+  },
+);
+
+function newest({ history, step }: Moment, isMeant: (request: ApiRequest) => boolean) {
+  return arrivalsOf(history).all.findLast(({ event, request }) => event.id < step && isMeant(request));
+}
+
+/** Of a request that may still be on its way. */
+export function passageOf(moment: Moment, request: ApiRequest): Passage {
+  const { history, world, step } = moment;
+  const arrival = newest(moment, ({ id }) => id === request.id);
+  if (arrival === undefined) return described(request);
+  const { answered } = arrival;
+  if (answered === null || answered.event >= step) return waitingIn(world, arrival);
+  const heard = remembered(arrival, '', () => {
+    // Reaching the world before it is not what is listened to.
+    history.worldAt(answered.event);
+    return answerDuring(request, () => history.rerun(answered.event));
+  });
+  return heard ?? described(request);
+}
+
+function remembered(arrival: Arrival, option: string, compute: () => Passage | null) {
+  arrival.known ??= new Map();
+  if (!arrival.known.has(option)) arrival.known.set(option, compute());
+  return arrival.known.get(option) ?? null;
+}
+
+export function serverIn(world: ClusterWorld, id: string): ApiServerState {
+  return world.entities.get(id)?.state as ApiServerState; // ids of servers come from the run
+}
+
+function waitingIn(world: ClusterWorld, { request, event }: Arrival): Passage {
+  return described(request, serverIn(world, event.to).inFlight.find((one) => one.request.id === request.id));
+}
+
+function answerDuring(request: ApiRequest, play: () => void): Passage | null {
+  let passage: Passage | null = null;
+  overhear((flight, reply) => {
+    if (flight.request.id === request.id) passage = described(request, flight, reply);
+  }, play);
+  return passage;
+}
+
+/** A supposed run goes on until the answer, but no longer than any write may take, nor for more events than this. */
+const SUPPOSED = { micros: 35_000_000, events: 20_000 };
+
+/** The whole cluster plays on from the request's arrival, as if its server had been started with `--name=value`. */
+function supposing(history: Past, arrival: Arrival, option: string): Passage | null {
+  const { request, event } = arrival;
+  const before = history.worldAt(event.id);
+  const server = serverIn(before, event.to);
+  const [, name = '', value = ''] = /^--([^=]+)=(.*)$/.exec(option) ?? [];
+  const read = optionsOf({ ...server.machine, flags: { ...server.machine.flags, [name]: value } });
+  const slot = before.entities.get(event.to);
+  if (typeof read === 'string' || slot === undefined) return null;
+  // The file may have been edited since it was read: that would be a second change.
+  const options = name === 'token-auth-file' ? read : { ...read, tokens: server.options.tokens };
+  let world = { ...before, entities: before.entities.with(event.to, { ...slot, state: { ...server, options } }) };
+  const passage = answerDuring(request, () => {
+    world = history.suppose(world, {
+      at: event.at + SUPPOSED.micros,
+      step: event.id + SUPPOSED.events,
+      when: ({ notes }) => notes.some(({ reason, data }) => reason === 'replied' && data.request === request.id),
+    });
+  });
+  return passage ?? waitingIn(world, arrival);
+}
+
+/** Single changes of a server's command line that can decide about one request. */
+function alternatives({ options }: ApiServerState, { origin, refuser, steps }: Passage): string[] {
+  const [on, off] = [options['enable-admission-plugins'], options['disable-admission-plugins']];
+  const involved = [refuser, ...steps.flatMap(({ changes }) => changes.map(({ by }) => by))];
+  const without = (plugin: string) =>
+    on.includes(plugin)
+      ? `--enable-admission-plugins=${on.filter((one) => one !== plugin)}`
+      : `--disable-admission-plugins=${[...off, plugin]}`;
+  const offered = [
+    // Only plugins have such names.
+    ...involved.filter((by) => /^[A-Z]\w+$/.test(by)).map(without),
+    ...off.map((plugin) => `--disable-admission-plugins=${off.filter((one) => one !== plugin)}`),
+    ...['AlwaysPullImages', 'AlwaysDeny']
+      .filter((plugin) => ![...on, ...off].includes(plugin))
+      .map((plugin) => `--enable-admission-plugins=${[...on, plugin]}`),
+    `--allow-privileged=${!options['allow-privileged']}`,
+    `--anonymous-auth=${!options['anonymous-auth']}`,
+    ...['AlwaysAllow', 'AlwaysDeny', 'RBAC', 'Node,RBAC']
+      .filter((modes) => modes !== options['authorization-mode'].join())
+      .map((modes) => `--authorization-mode=${modes}`),
+    `--enable-priority-and-fairness=${!options['enable-priority-and-fairness']}`,
+  ];
+  if (options['token-auth-file'] !== '') offered.push('--token-auth-file=');
+  if (options['cors-allowed-origins'].length > 0) offered.push('--cors-allowed-origins=');
+  if (origin !== '') offered.push(`--cors-allowed-origins=^${origin.replaceAll('.', '\\.')}$`);
+  return [...new Set(offered)];
+}
+
+export type Among = 'all' | 'refused' | 'changes' | 'mine';
+export interface PipelineAsk {
+  /** Its id; '' = the newest, and among all of them kubectl's. */
+  readonly request: string;
+  readonly among: Among;
+  readonly search: string;
+  /** One of the answer's `options`; anything else = none. */
+  readonly option: string;
+}
+
+/** So many are listed; older ones are found by their words. */
+const LISTED = 60;
+
+const isMine = ({ client }: ApiRequest) => client.startsWith('kubectl/');
+
+function listed({ history, step }: Moment, { among, search }: PipelineAsk) {
+  const { all } = arrivalsOf(history);
+  const words = search.toLowerCase().match(/\S+/g) ?? [];
+  const rows: { id: string; at: number; code: number | null; wish: string; who: string }[] = [];
+  for (let i = all.length - 1; i >= 0 && rows.length < LISTED; i -= 1) {
+    const { request, event, answered } = all[i] as Arrival; // within the list
+    const { id, method, path } = request;
+    const code = answered !== null && answered.event < step ? answered.code : null;
+    const isRefused = (code ?? 0) >= 400;
+    const fits = { all: true, refused: isRefused, changes: method !== 'GET', mine: isMine(request) };
+    // Leases are renewed all the time.
+    const isRoutine = path.includes('/leases') && !isRefused && !fits.mine && words.length === 0;
+    if (event.id >= step || !fits[among] || isRoutine) continue;
+    const row = { id, at: event.at, code, wish: wishOf(request), who: senderOf(request) };
+    const text = `${code} ${row.wish} ${row.who} ${path}`.toLowerCase();
+    // What was sent again stands once.
+    if (words.every((word) => text.includes(word)) && !rows.some((one) => one.id === id)) rows.push(row);
+  }
+  return rows;
+}
+
+/** Requests up to now, the newest first; one of them in full, and what another option would have made of it. */
+export function pipelineOf(moment: Moment, ask: PipelineAsk) {
+  const { history } = moment;
+  const requests = listed(moment, ask);
+  const byId = (wanted = '') => (wanted === '' ? undefined : newest(moment, ({ id }) => id === wanted));
+  const isOpen = ask.among === 'all' && ask.search === '';
+  const arrival = byId(ask.request) ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
+  if (arrival === undefined) return { requests, passage: null, variant: null, options: [] as string[] };
+  const passage = passageOf(moment, arrival.request);
+  arrival.server ??= serverIn(history.worldAt(arrival.event.id), arrival.event.to);
+  const options = alternatives(arrival.server, passage);
+  const variant = options.includes(ask.option)
+    ? remembered(arrival, ask.option, () => supposing(history, arrival, ask.option))
+    : null;
+  return { requests, passage, variant, options };
+}
+
+function wishOf(request: ApiRequest): string {
+  const { isResource, verb, resource, subresource, name, path } = infoOf(request);
+  if (!isResource) return `${request.method.toLowerCase()} ${path}`;
+  const { metadata } = (request.body ?? {}) as Partial<KubeObject>; // or anything else: only texts are taken
+  const parts = [resource, name || metadata?.name || metadata?.generateName, subresource];
+  return `${verb} ${parts.filter((one) => typeof one === 'string' && one !== '').join('/')}`;
+}
+
+function shownBy({ credentials }: ApiRequest) {
+  return {
+    token: credentials !== null && 'token' in credentials ? credentials.token : '',
+    certificate: credentials !== null && 'certificate' in credentials ? credentials.certificate.commonName : '',
+  };
+}
+
+/** As it calls itself: `replicaset-controller`. */
+function senderOf(request: ApiRequest): string {
+  const { token, certificate } = shownBy(request);
+  return (certificate || token || 'anonymous').replace(/^.*:/, '');
+}
+
+/** The stages that the chart leads a request through. */
+function wayOf(isRead: boolean): Step[] {
+  const way: Step[] = [];
+  for (let stage: Stage = 'cors'; stage !== 'answered'; ) {
+    way.push(stage);
+    if (stage === 'storage' || stage === 'reading') break;
+    stage = nextStage(stage, isRead && stage === 'negotiation' ? 'READS' : 'PASSED');
+  }
+  return way;
+}
+
+function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passage {
+  const { id, method, path, headers } = request;
+  const { verb } = infoOf(request);
+  const way = wayOf(['get', 'list', 'watch'].includes(verb));
+  const end = way.indexOf(flight?.stage as Step); // -1 where it is in no server
+  const steps = way.map((stage, i): Passage['steps'][number] => {
+    if (flight === undefined || i > end) return { stage, fate: 'ahead', facts: [], changes: [] };
+    const isOver = i < end || (reply !== undefined && reply.code < 400);
+    const facts = factsAt(stage, flight, i === end, reply).filter((fact): fact is string => Boolean(fact));
+    const held = reply === undefined ? 'waiting' : 'stopped';
+    const passed = OPTIONAL.includes(stage) && facts.length === 0 ? 'idle' : 'passed';
+    return { stage, fate: isOver ? passed : held, facts, changes: changesAt(stage, flight) };
+  });
+  return {
+    ...{ id, method, path, verb, steps },
+    ...shownBy(request),
+    wish: wishOf(request),
+    origin: headers?.origin ?? '',
+    user: flight?.user?.name ?? '',
+    stage: way[end] ?? null,
+    refuser: flight?.refusedBy ?? '',
+    answer: flight === undefined || reply === undefined ? null : answerOf(flight, reply),
+  };
+}
+
+/** These work only for requests that give them a reason. */
+const OPTIONAL: readonly Step[] = ['cors', 'audit', 'impersonation'];
+const ALLOW_ORIGIN = 'access-control-allow-origin';
+
+function factsAt(stage: Step, flight: InFlight, isLast: boolean, reply?: Reply): readonly (string | false | undefined)[] {
+  const { request, info, identity, user, decisions = [], kind } = flight;
+  const { headers = {} } = request;
+  const fact = (name: string, value: string | undefined) => value && `${name}: ${value}`;
+  const decided = decisions
+    .toReversed()
+    .map(({ mode, isAllowed, reason }) => reason || `${mode}: ${isAllowed ? 'Allow' : 'NoOpinion'}`);
+  const { metadata, details } = (reply?.body ?? {}) as Partial<KubeObject & Status>;
+  switch (stage) {
+    case 'cors':
+      return [fact('origin', headers.origin), fact(ALLOW_ORIGIN, (flight.headers ?? reply?.headers)?.[ALLOW_ORIGIN])];
+    case 'authentication':
+      return [identity?.error, fact('user', identity?.user?.name), fact('groups', identity?.user?.groups.join(', ')), fact('by', identity?.by)];
+    case 'audit':
+      return [];
+    case 'impersonation':
+      if (isLast) return decided;
+      return 'impersonate-user' in headers ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))] : [];
+    case 'fairness':
+      return [];
+    case 'authorization':
+      return decided;
+    case 'routing':
+      return [kind === null ? info.path : `${kind.apiVersion} ${kind.kind} ${info.subresource}`];
+    case 'negotiation':
+      return [fact('content-type', headers['content-type']), fact('accept', headers.accept)];
+    case 'decoding':
+      return [fact('kind', flight.sent?.kind), fact('fieldValidation', info.query.fieldValidation)];
+    case 'naming':
+      return [fact('namespace', info.namespace), fact('name', info.name)];
+    case 'mutation':
+    case 'admission':
+      return [isLast && fact('plugin', flight.refusedBy || flight.paused?.plugin)];
+    case 'validation':
+      return isLast ? (details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`) : [];
+    case 'storage':
+    case 'reading':
+      return [fact('dryRun', info.query.dryRun), fact('resourceVersion', metadata?.resourceVersion)];
+  }
+}
+
+const REASONS: Readonly<Record<number, string>> = { 200: 'OK', 201: 'Created', 202: 'Accepted', 204: 'No Content' };
+
+function answerOf(flight: InFlight, { code, body, headers: own }: Reply): Passage['answer'] {
+  const headers = { ...flight.headers, ...own };
+  const isText = typeof body === 'string';
+  const { reason = '', message = '' } = (code < 400 ? {} : isText ? { message: body } : body) as Partial<Status>;
+  const lines = [
+    ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+    ...flight.warnings.map((text) => `warning: 299 - ${JSON.stringify(text)}`),
+  ];
+  if (code >= 400 || !['list', 'watch'].includes(flight.info.verb)) lines.push(isText ? body : JSON.stringify(body, null, 2));
+  return { code, reason: REASONS[code] ?? reason, message, verbatim: lines.join('\n'), isForPage: ALLOW_ORIGIN in headers };
+}
+
+/** The strategy prepares an object right before it is validated; all others change it at mutating admission. */
+function changesAt(stage: Step, { mutations, existing, info }: InFlight): Difference[] {
+  return mutations.flatMap(({ by, object }, i) => {
+    const before = mutations[i - 1]?.object ?? (info.verb === 'create' ? null : existing);
+    if (before === null || stage !== (by === 'strategy' ? 'validation' : 'mutation')) return [];
+    const lines = differences(before, object, '');
+    return lines.length === 0 ? [] : [{ by, lines }];
+  });
+}
+
+/** `+ spec.priority: 0`, field by field; a list that is new, item by item. */
+function differences(before: unknown, after: unknown, path: string): string[] {
+  if (isSameJson(before, after)) return [];
+  // As long as the object itself; the answer has them.
+  if (path === 'metadata.managedFields') return [`~ ${path}`];
+  const from = before ?? (Array.isArray(after) ? [] : before);
+  if (isNested(from) && isNested(after))
+    return Object.keys({ ...from, ...after }).flatMap((key) =>
+      differences(from[key], after[key], Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`),
+    );
+  const line = (sign: string, value: unknown) => (value === undefined ? [] : [`${sign} ${path}: ${inOneLine(value)}`]);
+  return [...line('-', before), ...line('+', after)];
+}
+
+function isNested(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
+function inOneLine(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
+  if (!isNested(value)) return value === '' ? '""' : String(value);
+  const fields = Object.entries(value).filter(([, one]) => one !== undefined);
+  return `{${fields.map(([key, one]) => `${key}: ${inOneLine(one)}`).join(', ')}}`;
+}
