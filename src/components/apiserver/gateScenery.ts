@@ -103,7 +103,7 @@ export function gateOf(moment: Moment): GateView | null {
 
 function cachedUnder<T extends KubeObject>({ cache }: ApiServerState, folder: string): T[] {
   // A folder holds one kind, and `0` follows `/`.
-  return [...cache.objects.range(`/registry/${folder}/`, `/registry/${folder}0`)].map(([, one]) => one as T);
+  return cache.objects.range(`/registry/${folder}/`, `/registry/${folder}0`).map(([, one]) => one as T);
 }
 
 function tokensOf({ machine }: ApiServerState): GateView['tokens'] {

@@ -244,6 +244,7 @@ function shownBy({ credentials }: ApiRequest) {
 
 /** As it calls itself: `replicaset-controller`. */
 function senderOf(request: ApiRequest): string {
+  if (request.credentials !== null && 'account' in request.credentials) return request.credentials.account;
   const { token, certificate } = shownBy(request);
   return (certificate || token || 'anonymous').replace(/^.*:/, '');
 }

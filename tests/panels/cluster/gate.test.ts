@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest';
+import { sharesOf } from '../../../src/app/lesson/room';
+import { gateOf } from '../../../src/components/apiserver/gateScenery';
+import { layoutGate } from '../../../src/components/apiserver/page/gate/gateLayout';
+import { texts } from '../../../src/components/apiserver/page/gate/gateTexts';
+import { requestOf } from '../../../src/components/apiserver/page/gate/WhatIfForm';
+import { type Passage, type PipelineAsk, pipelineOf } from '../../../src/components/apiserver/passages';
+import type { Moment } from '../../../src/components/contract';
+import type { Action } from '../../../src/components/list';
+import type { History } from '../../../src/player/history';
+import { SHIPPED, told } from '../../scenario/shipped';
+
+const [rejected, options] = ['rejected', 'options'].map(
+  (id) => told(SHIPPED.find((one) => one.id === id) ?? expect.fail(id), 42).history,
+) as [History, History];
+
+function momentOf(history: History, seconds: number): Moment {
+  const at = seconds * 1e6;
+  const step = history.stepAt(at);
+  return { history, at, step, world: history.worldAt(step) };
+}
+
+/** The end of a run in which each of these is done, three seconds after the other. */
+function after(history: History, ...done: readonly Action[]): Moment {
+  const actions = done.map((action, i) => ({ at: (26 + 3 * i) * 1e6, action }));
+  const end = 26 + 3 * done.length;
+  const branch = history.fork({ ...history.input, actions, now: end * 1e6 }, 26e6);
+  branch.complete();
+  return momentOf(branch, end);
+}
+
+const deedsOf = ({ input }: History) => input.scenario.closing?.deeds.flatMap(({ actions }) => actions) ?? [];
+const ask = (moment: Moment, more: Partial<PipelineAsk> = {}) =>
+  pipelineOf(moment, { request: '', among: 'all', search: '', option: '', ...more });
+const stepOf = (passage: Passage | null, name: string) => passage?.steps.find(({ stage }) => stage === name);
+
+/** The stations' first letters (passed, idle, stopped, ahead), and all that is written. */
+function picture(moment: Moment, next: { moment: Moment; share: number } | null = null) {
+  const size = { width: 1366, height: 528 };
+  const show = new Set(['stations', 'request', 'rights', 'quota', 'names']);
+  const gate = (at: Moment) => gateOf(at) ?? expect.fail('no server');
+  const { things } = layoutGate({
+    ...{ size, show, ever: show, selection: null, texts: texts.en },
+    room: sharesOf(size, 'below').room,
+    gate: gate(moment),
+    next: next && { gate: gate(next.moment), share: next.share },
+  });
+  return {
+    fates: things.map(({ look }) => /is-(.)/.exec(look)?.[1] ?? '').join(''),
+    said: things.flatMap(({ words }) => words.map(({ text }) => text)).join(' '),
+  };
+}
+
+describe('the five stations', () => {
+  test.each([
+    [10.5, 'saaaa', '401 Unauthorized'],
+    [11.5, 'psaaa', 'User "Bob" cannot create'],
+    [12.5, 'ppsaa', 'quota: 1 of 1 pods'],
+    [13.5, 'pppsa', 'exceeded quota: q'],
+    [15.5, 'pppps', '409 AlreadyExists'],
+    [16.5, 'ppppp', '201 Created'],
+  ])('stand at %d s as %s', (seconds, fates, said) => {
+    expect(picture(momentOf(rejected, seconds))).toEqual({ fates, said: expect.stringContaining(said) });
+  });
+
+  test('tell nothing before the request has come to them', () => {
+    const [sent, moment] = [momentOf(rejected, 13), momentOf(rejected, 13.5)];
+    expect(picture(sent).fates).toBe('aaaaa');
+    expect(picture(sent, { moment, share: 0.6 })).toEqual({ fates: 'ppaaa', said: expect.not.stringContaining('403') });
+  });
+
+  test('do not tell Bob which secret exists', () => {
+    expect(deedsOf(rejected).map((deed) => picture(after(rejected, deed)).fates)).toEqual(['psaaa', 'psaaa', 'ppiis']);
+  });
+
+  test('show what a browser does with the answer', () => {
+    expect(picture(momentOf(options, 17.5)).said).toContain(texts.en.hidden);
+    expect(picture(momentOf(options, 21.5)).said).toContain(texts.en.handed);
+  });
+
+  test('say why a server does not start, until it does', () => {
+    const deeds = deedsOf(options);
+    expect(picture(after(options, ...deeds.slice(0, 1))).said).toContain('plugin "Magic" is unknown');
+    expect(gateOf(after(options, ...deeds))).toMatchObject({ state: 'serving', failure: '' });
+  });
+});
+
+describe('the pipeline', () => {
+  test('names user, level, binding and plugin, and who has changed what', () => {
+    const { passage } = ask(momentOf(rejected, 13.5));
+    expect(stepOf(passage, 'authentication')?.facts).toContain('user: Ann');
+    expect(stepOf(passage, 'fairness')?.facts.join()).toContain('global-default');
+    expect(stepOf(passage, 'authorization')?.facts[0]).toContain('RoleBinding "ann/team"');
+    expect(stepOf(passage, 'mutation')?.changes).toContainEqual({ by: 'Priority', lines: expect.arrayContaining(['+ spec.priority: 0']) });
+    expect(stepOf(passage, 'admission')).toMatchObject({ fate: 'stopped', facts: ['plugin: ResourceQuota'] });
+    expect(passage?.answer?.verbatim).toContain('"kind": "Status"');
+  });
+
+  test('finds refusals and the requests of others, and none of the future', () => {
+    const moment = momentOf(rejected, 12.5);
+    expect(ask(moment, { among: 'refused', search: 'create pods' }).requests.map(({ code }) => code)).toEqual([422, 403, 401]);
+    expect(ask(moment, { search: 'web/binding' }).passage?.user).toBe('system:kube-scheduler');
+  });
+
+  test.each([
+    ['--disable-admission-plugins=ResourceQuota', 403, 409, rejected, 13.5],
+    ['--token-auth-file=', 201, 401, rejected, 16.5],
+    ['--allow-privileged=true', 422, 201, options, 5.5],
+    // The line that was written meanwhile stays unread.
+    ['--allow-privileged=false', 401, 401, options, 12.5],
+  ])('with %s, %i would have been %i', (option, was, would, history, seconds) => {
+    const { passage, variant } = ask(momentOf(history, seconds), { option });
+    expect([passage?.answer?.code, variant?.answer?.code]).toEqual([was, would]);
+  });
+
+  test('offers only options with which a server starts and answers', () => {
+    const moment = momentOf(rejected, 16.5);
+    for (const option of ask(moment).options)
+      expect(ask(moment, { option }).variant?.answer?.code, option).toBeGreaterThan(0);
+  });
+
+  test('takes every request that the form can write', () => {
+    const place = { name: 'test', namespace: 'default' };
+    const sent = [
+      ...(['invalid', 'privileged', 'deployment', 'secret', 'configmap'] as const).map((what) => ({ what, verb: 'create' as const })),
+      ...(['get', 'list', 'patch', 'delete'] as const).map((verb) => ({ verb, what: 'secret' as const })),
+    ].map((wish) => requestOf({ ...place, ...wish }, undefined));
+    const { requests } = ask(after(rejected, ...sent), { among: 'mine' });
+    expect(requests.slice(0, sent.length).map(({ code }) => code).reverse()).toEqual([422, 201, 201, 201, 201, 200, 200, 200, 200]);
+  });
+});
