@@ -109,14 +109,14 @@ lesson:
         en: Which switch decides?
         ko: 어느 스위치가 정할까요?
       options:
-        - text: { en: admission-plugins, ko: admission-plugins }
+        - text: { en: admission-plugins, ko: admission-plugins 옵션 }
           if: { fact: stage, equals: admission }
           because:
             en: It was refused before admission.
             ko: 그보다 먼저, 검증에서 막혔어요.
-        - text: { en: allow-privileged, ko: allow-privileged }
+        - text: { en: allow-privileged, ko: allow-privileged 옵션 }
           if: { moment: created }
-        - text: { en: token-auth-file, ko: token-auth-file }
+        - text: { en: token-auth-file, ko: token-auth-file 옵션 }
           because:
             en: That one never looks at pods.
             ko: 그 스위치는 파드를 보지 않아요.

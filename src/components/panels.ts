@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import { gate, pipeline, stations, cluster, map } from './apiserver/page/panels';
+import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import { replicas, rollout } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
@@ -12,7 +12,18 @@ import { board, picture, placement } from './scheduler/page/panels';
  * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;
  * the code of a panel is fetched when it is shown.
  */
-export const PANELS = [cluster, raft, network, laboratory, store, latency, board, picture, pipeline, stations] as const;
+export const PANELS = [
+  cluster,
+  raft,
+  network,
+  laboratory,
+  store,
+  latency,
+  board,
+  picture,
+  pipeline,
+  stations,
+] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];
 

@@ -305,7 +305,10 @@ export const TERMS: readonly Term[] = [
   },
   {
     name: { en: 'token', ko: '토큰' },
-    does: { en: 'is a secret word that proves who asks.', ko: '누가 요청하는지 증명하는 비밀 문자열이에요.' },
+    does: {
+      en: 'is a secret word that proves who asks.',
+      ko: '누가 요청하는지 증명하는 비밀 문자열이에요.',
+    },
     lesson: 'rejected',
     topic: 'apiserver',
   },
@@ -340,12 +343,18 @@ export const TERMS: readonly Term[] = [
   },
   {
     name: { en: 'privileged', ko: 'privileged' },
-    does: { en: 'gives a container all rights on its node.', ko: '컨테이너에 노드의 모든 권한을 줘요.' },
+    does: {
+      en: 'gives a container all rights on its node.',
+      ko: '컨테이너에 노드의 모든 권한을 줘요.',
+    },
     lesson: 'options',
   },
   {
     name: { en: 'CORS', ko: 'CORS' },
-    does: { en: 'tells a browser which other sites may read an answer.', ko: '다른 사이트 중 어디가 답을 읽어도 되는지 브라우저에 알려요.' },
+    does: {
+      en: 'tells a browser which other sites may read an answer.',
+      ko: '다른 사이트 중 어디가 답을 읽어도 되는지 브라우저에 알려요.',
+    },
     lesson: 'options',
   },
   {

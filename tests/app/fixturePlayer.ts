@@ -153,6 +153,7 @@ export class FixturePlayer implements Player {
       etcdKey: null,
       kubeObject: null,
       apiAnswers: [],
+pipeline: { requests: [], passage: null, variant: null, options: [], cast: { tokens: [], namespaces: [], users: [] } },
       etcdReached: null,
       explain: null,
       notes: [],

@@ -94,6 +94,27 @@ const apiserver: readonly Claim[] = [
       ko: '요청을 넘겨주지는 않아요. 새 상태를 저장하면 다른 쪽이 지켜보다가 알아채요.',
     },
   },
+  {
+    code: 'A2',
+    topic: { en: 'It judges requests', ko: '요청의 유효성 판단' },
+    claim: {
+      en: 'kube-apiserver judges whether a request is valid.',
+      ko: 'apiserver는 들어온 요청이 유효한지 판단한다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'A3',
+    topic: { en: 'Its options', ko: 'apiserver의 옵션' },
+    claim: {
+      en: 'Its options cover admission, addresses, privileged containers, the number of apiservers, CORS, certificates and a token file.',
+      ko: '옵션으로 승인 제어, 접근 주소, privileged 허용, apiserver 개수, CORS 허용 목록, TLS 인증서 경로, 토큰 인증 파일 등을 다룬다.',
+    },
+    margin: {
+      en: 'They are inputs, not print-outs; the count is used by an old endpoint reconciler only.',
+      ko: '출력이 아니라 입력이에요. 개수 옵션은 옛 엔드포인트 조정 방식에서만 써요.',
+    },
+  },
 ];
 
 const scheduler: readonly Claim[] = [

@@ -75,9 +75,11 @@ export function gateOf(moment: Moment): GateView | null {
   const id = `apiserver/${server.name}`;
   const sent = lastSent(moment);
   const then = serverIn(sent?.world ?? moment.world, id);
-  const request = then.starts === server.starts && then.status === status ? sent?.request : undefined;
+  const request =
+    then.starts === server.starts && then.status === status ? sent?.request : undefined;
   const namespace = request === undefined ? '' : infoOf(request).namespace;
-  const within = <T extends KubeObject>(resource: string) => cachedUnder<T>(server, `${resource}/${namespace}`);
+  const within = <T extends KubeObject>(resource: string) =>
+    cachedUnder<T>(server, `${resource}/${namespace}`);
   const [quota] = within<KubeObject & { spec?: { hard?: { pods?: string } } }>('resourcequotas');
   return {
     kind: 'gate',
@@ -93,7 +95,8 @@ export function gateOf(moment: Moment): GateView | null {
     detail: detailOf(request?.body),
     rights: within<RoleBinding>('rolebindings').flatMap((binding) =>
       (roleOf(cache, binding)?.rules ?? []).map(
-        ({ verbs, resources }) => `${binding.subjects?.map(({ name }) => name) ?? ''}: ${verbs} ${resources}`,
+        ({ verbs, resources }) =>
+          `${binding.subjects?.map(({ name }) => name) ?? ''}: ${verbs} ${resources}`,
       ),
     ),
     quota: quota?.spec?.hard?.pods ?? null,
@@ -103,11 +106,15 @@ export function gateOf(moment: Moment): GateView | null {
 
 function cachedUnder<T extends KubeObject>({ cache }: ApiServerState, folder: string): T[] {
   // A folder holds one kind, and `0` follows `/`.
-  return cache.objects.range(`/registry/${folder}/`, `/registry/${folder}0`).map(([, one]) => one as T);
+  return cache.objects
+    .range(`/registry/${folder}/`, `/registry/${folder}0`)
+    .map(([, one]) => one as T);
 }
 
 function tokensOf({ machine }: ApiServerState): GateView['tokens'] {
-  return (machine.tokens?.match(/.+/g) ?? []).map(fieldsOf).map(([token = '', user = '']) => ({ token, user }));
+  return (machine.tokens?.match(/.+/g) ?? [])
+    .map(fieldsOf)
+    .map(([token = '', user = '']) => ({ token, user }));
 }
 
 function detailOf(body: unknown): string {
@@ -135,13 +142,19 @@ export function castOf({ world }: Moment): Cast {
     .filter(({ metadata }) => !metadata.name.startsWith('system:'))
     .flatMap(({ subjects = [], metadata }) =>
       subjects.flatMap(({ kind, name, namespace = metadata.namespace }) =>
-        kind === 'Group' ? [] : kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`,
+        kind === 'Group'
+          ? []
+          : kind === 'User'
+            ? name
+            : `system:serviceaccount:${namespace}:${name}`,
       ),
     )
     .filter((name) => !tokens.some(({ user }) => user === name));
   return {
     tokens,
     namespaces: cachedUnder(server, 'namespaces').map(({ metadata }) => metadata.name),
-    users: [...new Set([...users, 'system:serviceaccount:default:default', 'system:kube-scheduler'])],
+    users: [
+      ...new Set([...users, 'system:serviceaccount:default:default', 'system:kube-scheduler']),
+    ],
   };
 }

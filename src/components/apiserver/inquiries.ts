@@ -10,10 +10,10 @@ import { labelOfRequest } from '../kubeTalk';
 import { lastNoted } from '../noted';
 import { type Change, changesOf, decisionOf } from './apiChanges';
 import { castOf, gateOf } from './gateScenery';
-import { type PipelineAsk, pipelineOf } from './passages';
 import { KINDS } from './kinds';
 import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
+import { type PipelineAsk, pipelineOf } from './passages';
 import { decode } from './sim/etcd';
 import { agesAt } from './sim/table';
 
@@ -53,7 +53,10 @@ export const answers = {
     /** What an API server has answered last, the newest first; leases are renewed all the time and left out. */
     apiAnswers: lastAnswers,
     /** Requests stage by stage, and who could send another one. */
-    pipeline: (moment: Moment, ask: PipelineAsk) => ({ ...pipelineOf(moment, ask), cast: castOf(moment) }),
+    pipeline: (moment: Moment, ask: PipelineAsk) => ({
+      ...pipelineOf(moment, ask),
+      cast: castOf(moment),
+    }),
   },
   /** `made/pod/default/web`: why it is there. `ended/pod/default/web`: why it goes, or is gone. */
   explain(moment, selection) {

@@ -81,7 +81,9 @@ const arrivalsOf = runIndex(
 );
 
 function newest({ history, step }: Moment, isMeant: (request: ApiRequest) => boolean) {
-  return arrivalsOf(history).all.findLast(({ event, request }) => event.id < step && isMeant(request));
+  return arrivalsOf(history).all.findLast(
+    ({ event, request }) => event.id < step && isMeant(request),
+  );
 }
 
 /** Of a request that may still be on its way. */
@@ -110,7 +112,10 @@ export function serverIn(world: ClusterWorld, id: string): ApiServerState {
 }
 
 function waitingIn(world: ClusterWorld, { request, event }: Arrival): Passage {
-  return described(request, serverIn(world, event.to).inFlight.find((one) => one.request.id === request.id));
+  return described(
+    request,
+    serverIn(world, event.to).inFlight.find((one) => one.request.id === request.id),
+  );
 }
 
 function answerDuring(request: ApiRequest, play: () => void): Passage | null {
@@ -135,12 +140,16 @@ function supposing(history: Past, arrival: Arrival, option: string): Passage | n
   if (typeof read === 'string' || slot === undefined) return null;
   // The file may have been edited since it was read: that would be a second change.
   const options = name === 'token-auth-file' ? read : { ...read, tokens: server.options.tokens };
-  let world = { ...before, entities: before.entities.with(event.to, { ...slot, state: { ...server, options } }) };
+  let world = {
+    ...before,
+    entities: before.entities.with(event.to, { ...slot, state: { ...server, options } }),
+  };
   const passage = answerDuring(request, () => {
     world = history.suppose(world, {
       at: event.at + SUPPOSED.micros,
       step: event.id + SUPPOSED.events,
-      when: ({ notes }) => notes.some(({ reason, data }) => reason === 'replied' && data.request === request.id),
+      when: ({ notes }) =>
+        notes.some(({ reason, data }) => reason === 'replied' && data.request === request.id),
     });
   });
   return passage ?? waitingIn(world, arrival);
@@ -158,7 +167,7 @@ function alternatives({ options }: ApiServerState, { origin, refuser, steps }: P
     // Only plugins have such names.
     ...involved.filter((by) => /^[A-Z]\w+$/.test(by)).map(without),
     ...off.map((plugin) => `--disable-admission-plugins=${off.filter((one) => one !== plugin)}`),
-    ...['AlwaysPullImages', 'AlwaysDeny']
+    ...['AlwaysPullImages']
       .filter((plugin) => ![...on, ...off].includes(plugin))
       .map((plugin) => `--enable-admission-plugins=${[...on, plugin]}`),
     `--allow-privileged=${!options['allow-privileged']}`,
@@ -198,14 +207,20 @@ function listed({ history, step }: Moment, { among, search }: PipelineAsk) {
     const { id, method, path } = request;
     const code = answered !== null && answered.event < step ? answered.code : null;
     const isRefused = (code ?? 0) >= 400;
-    const fits = { all: true, refused: isRefused, changes: method !== 'GET', mine: isMine(request) };
+    const fits = {
+      all: true,
+      refused: isRefused,
+      changes: method !== 'GET',
+      mine: isMine(request),
+    };
     // Leases are renewed all the time.
     const isRoutine = path.includes('/leases') && !isRefused && !fits.mine && words.length === 0;
     if (event.id >= step || !fits[among] || isRoutine) continue;
     const row = { id, at: event.at, code, wish: wishOf(request), who: senderOf(request) };
     const text = `${code} ${row.wish} ${row.who} ${path}`.toLowerCase();
     // What was sent again stands once.
-    if (words.every((word) => text.includes(word)) && !rows.some((one) => one.id === id)) rows.push(row);
+    if (words.every((word) => text.includes(word)) && !rows.some((one) => one.id === id))
+      rows.push(row);
   }
   return rows;
 }
@@ -214,10 +229,13 @@ function listed({ history, step }: Moment, { among, search }: PipelineAsk) {
 export function pipelineOf(moment: Moment, ask: PipelineAsk) {
   const { history } = moment;
   const requests = listed(moment, ask);
-  const byId = (wanted = '') => (wanted === '' ? undefined : newest(moment, ({ id }) => id === wanted));
+  const byId = (wanted = '') =>
+    wanted === '' ? undefined : newest(moment, ({ id }) => id === wanted);
   const isOpen = ask.among === 'all' && ask.search === '';
-  const arrival = byId(ask.request) ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
-  if (arrival === undefined) return { requests, passage: null, variant: null, options: [] as string[] };
+  const arrival =
+    byId(ask.request) ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
+  if (arrival === undefined)
+    return { requests, passage: null, variant: null, options: [] as string[] };
   const passage = passageOf(moment, arrival.request);
   arrival.server ??= serverIn(history.worldAt(arrival.event.id), arrival.event.to);
   const options = alternatives(arrival.server, passage);
@@ -238,13 +256,17 @@ function wishOf(request: ApiRequest): string {
 function shownBy({ credentials }: ApiRequest) {
   return {
     token: credentials !== null && 'token' in credentials ? credentials.token : '',
-    certificate: credentials !== null && 'certificate' in credentials ? credentials.certificate.commonName : '',
+    certificate:
+      credentials !== null && 'certificate' in credentials
+        ? credentials.certificate.commonName
+        : '',
   };
 }
 
 /** As it calls itself: `replicaset-controller`. */
 function senderOf(request: ApiRequest): string {
-  if (request.credentials !== null && 'account' in request.credentials) return request.credentials.account;
+  if (request.credentials !== null && 'account' in request.credentials)
+    return request.credentials.account;
   const { token, certificate } = shownBy(request);
   return (certificate || token || 'anonymous').replace(/^.*:/, '');
 }
@@ -264,14 +286,19 @@ function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passa
   const { id, method, path, headers } = request;
   const { verb } = infoOf(request);
   const way = wayOf(['get', 'list', 'watch'].includes(verb));
-  const end = way.indexOf(flight?.stage as Step); // -1 where it is in no server
+  const reached = way.indexOf(flight?.stage as Step); // -1 where it is in no server
+  const end = flight && reply && isStoresWord(flight, reply) ? way.length - 1 : reached;
   const steps = way.map((stage, i): Passage['steps'][number] => {
     if (flight === undefined || i > end) return { stage, fate: 'ahead', facts: [], changes: [] };
     const isOver = i < end || (reply !== undefined && reply.code < 400);
-    const facts = factsAt(stage, flight, i === end, reply).filter((fact): fact is string => Boolean(fact));
+    const facts = factsAt(stage, flight, i === end, reply).filter((fact): fact is string =>
+      Boolean(fact),
+    );
     const held = reply === undefined ? 'waiting' : 'stopped';
-    const passed = OPTIONAL.includes(stage) && facts.length === 0 ? 'idle' : 'passed';
-    return { stage, fate: isOver ? passed : held, facts, changes: changesAt(stage, flight) };
+    const isSkipped = i >= reached && i < end && flight.tries === 0;
+    const changes = changesAt(stage, flight);
+    const passed = (isSkipped || OPTIONAL.includes(stage)) && facts.length + changes.length === 0 ? 'idle' : 'passed';
+    return { stage, fate: isOver ? passed : held, facts, changes };
   });
   return {
     ...{ id, method, path, verb, steps },
@@ -285,30 +312,58 @@ function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passa
   };
 }
 
+/** Missing, taken or changed meanwhile: that is what etcd has said, though the model learns it at the start of a try. */
+function isStoresWord({ stage, refusedBy }: InFlight, { code, body }: Reply): boolean {
+  const isTry = stage === 'mutation' || stage === 'validation';
+  // A conflict between field managers has causes.
+  return isTry && refusedBy === '' && (code === 404 || code === 409) && !(body as Status).details?.causes;
+}
+
 /** These work only for requests that give them a reason. */
-const OPTIONAL: readonly Step[] = ['cors', 'audit', 'impersonation'];
+const OPTIONAL: readonly Step[] = ['cors', 'audit', 'impersonation', 'fairness'];
 const ALLOW_ORIGIN = 'access-control-allow-origin';
 
-function factsAt(stage: Step, flight: InFlight, isLast: boolean, reply?: Reply): readonly (string | false | undefined)[] {
-  const { request, info, identity, user, decisions = [], kind } = flight;
+function factsAt(
+  stage: Step,
+  flight: InFlight,
+  isLast: boolean,
+  reply?: Reply,
+): readonly (string | false | undefined)[] {
+  const { request, info, identity, user, decisions = [], kind, flow } = flight;
   const { headers = {} } = request;
   const fact = (name: string, value: string | undefined) => value && `${name}: ${value}`;
   const decided = decisions
     .toReversed()
-    .map(({ mode, isAllowed, reason }) => reason || `${mode}: ${isAllowed ? 'Allow' : 'NoOpinion'}`);
+    .map(
+      ({ mode, isAllowed, reason }) => reason || `${mode}: ${isAllowed ? 'Allow' : 'NoOpinion'}`,
+    );
   const { metadata, details } = (reply?.body ?? {}) as Partial<KubeObject & Status>;
   switch (stage) {
     case 'cors':
-      return [fact('origin', headers.origin), fact(ALLOW_ORIGIN, (flight.headers ?? reply?.headers)?.[ALLOW_ORIGIN])];
+      return [
+        fact('origin', headers.origin),
+        fact(ALLOW_ORIGIN, (flight.headers ?? reply?.headers)?.[ALLOW_ORIGIN]),
+      ];
     case 'authentication':
-      return [identity?.error, fact('user', identity?.user?.name), fact('groups', identity?.user?.groups.join(', ')), fact('by', identity?.by)];
+      return [
+        identity?.error,
+        fact('user', identity?.user?.name),
+        fact('groups', identity?.user?.groups.join(', ')),
+        fact('by', identity?.by),
+      ];
     case 'audit':
-      return [];
+      return [fact('audit-id', flight.headers?.['audit-id'])];
     case 'impersonation':
       if (isLast) return decided;
-      return 'impersonate-user' in headers ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))] : [];
+      return 'impersonate-user' in headers
+        ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))]
+        : [];
     case 'fairness':
-      return [];
+      return [
+        fact('level', flow?.level),
+        fact('FlowSchema', flow?.schema),
+        fact('flow', flow?.distinguisher),
+      ];
     case 'authorization':
       return decided;
     case 'routing':
@@ -323,25 +378,44 @@ function factsAt(stage: Step, flight: InFlight, isLast: boolean, reply?: Reply):
     case 'admission':
       return [isLast && fact('plugin', flight.refusedBy || flight.paused?.plugin)];
     case 'validation':
-      return isLast ? (details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`) : [];
+      return isLast
+        ? (details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
+        : [];
     case 'storage':
     case 'reading':
-      return [fact('dryRun', info.query.dryRun), fact('resourceVersion', metadata?.resourceVersion)];
+      return [
+        fact('dryRun', info.query.dryRun),
+        fact('resourceVersion', metadata?.resourceVersion),
+      ];
   }
 }
 
-const REASONS: Readonly<Record<number, string>> = { 200: 'OK', 201: 'Created', 202: 'Accepted', 204: 'No Content' };
+const REASONS: Readonly<Record<number, string>> = {
+  200: 'OK',
+  201: 'Created',
+  202: 'Accepted',
+  204: 'No Content',
+};
 
 function answerOf(flight: InFlight, { code, body, headers: own }: Reply): Passage['answer'] {
   const headers = { ...flight.headers, ...own };
   const isText = typeof body === 'string';
-  const { reason = '', message = '' } = (code < 400 ? {} : isText ? { message: body } : body) as Partial<Status>;
+  const { reason = '', message = '' } = (
+    code < 400 ? {} : isText ? { message: body } : body
+  ) as Partial<Status>;
   const lines = [
     ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
     ...flight.warnings.map((text) => `warning: 299 - ${JSON.stringify(text)}`),
   ];
-  if (code >= 400 || !['list', 'watch'].includes(flight.info.verb)) lines.push(isText ? body : JSON.stringify(body, null, 2));
-  return { code, reason: REASONS[code] ?? reason, message, verbatim: lines.join('\n'), isForPage: ALLOW_ORIGIN in headers };
+  if (code >= 400 || !['list', 'watch'].includes(flight.info.verb))
+    lines.push(isText ? body : JSON.stringify(body, null, 2));
+  return {
+    code,
+    reason: REASONS[code] ?? reason,
+    message,
+    verbatim: lines.join('\n'),
+    isForPage: ALLOW_ORIGIN in headers,
+  };
 }
 
 /** The strategy prepares an object right before it is validated; all others change it at mutating admission. */
@@ -362,9 +436,14 @@ function differences(before: unknown, after: unknown, path: string): string[] {
   const from = before ?? (Array.isArray(after) ? [] : before);
   if (isNested(from) && isNested(after))
     return Object.keys({ ...from, ...after }).flatMap((key) =>
-      differences(from[key], after[key], Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`),
+      differences(
+        from[key],
+        after[key],
+        Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`,
+      ),
     );
-  const line = (sign: string, value: unknown) => (value === undefined ? [] : [`${sign} ${path}: ${inOneLine(value)}`]);
+  const line = (sign: string, value: unknown) =>
+    value === undefined ? [] : [`${sign} ${path}: ${inOneLine(value)}`];
   return [...line('-', before), ...line('+', after)];
 }
 

@@ -4,7 +4,11 @@ import { gateOf } from '../../../src/components/apiserver/gateScenery';
 import { layoutGate } from '../../../src/components/apiserver/page/gate/gateLayout';
 import { texts } from '../../../src/components/apiserver/page/gate/gateTexts';
 import { requestOf } from '../../../src/components/apiserver/page/gate/WhatIfForm';
-import { type Passage, type PipelineAsk, pipelineOf } from '../../../src/components/apiserver/passages';
+import {
+  type Passage,
+  type PipelineAsk,
+  pipelineOf,
+} from '../../../src/components/apiserver/passages';
 import type { Moment } from '../../../src/components/contract';
 import type { Action } from '../../../src/components/list';
 import type { History } from '../../../src/player/history';
@@ -21,7 +25,7 @@ function momentOf(history: History, seconds: number): Moment {
 }
 
 /** The end of a run in which each of these is done, three seconds after the other. */
-function after(history: History, ...done: readonly Action[]): Moment {
+function doing(history: History, ...done: readonly Action[]): Moment {
   const actions = done.map((action, i) => ({ at: (26 + 3 * i) * 1e6, action }));
   const end = 26 + 3 * done.length;
   const branch = history.fork({ ...history.input, actions, now: end * 1e6 }, 26e6);
@@ -29,10 +33,12 @@ function after(history: History, ...done: readonly Action[]): Moment {
   return momentOf(branch, end);
 }
 
-const deedsOf = ({ input }: History) => input.scenario.closing?.deeds.flatMap(({ actions }) => actions) ?? [];
+const deedsOf = ({ input }: History) =>
+  input.scenario.closing?.deeds.flatMap(({ actions }) => actions) ?? [];
 const ask = (moment: Moment, more: Partial<PipelineAsk> = {}) =>
   pipelineOf(moment, { request: '', among: 'all', search: '', option: '', ...more });
-const stepOf = (passage: Passage | null, name: string) => passage?.steps.find(({ stage }) => stage === name);
+const stepOf = (passage: Passage | null, name: string) =>
+  passage?.steps.find(({ stage }) => stage === name);
 
 /** The stations' first letters (passed, idle, stopped, ahead), and all that is written. */
 function picture(moment: Moment, next: { moment: Moment; share: number } | null = null) {
@@ -60,17 +66,27 @@ describe('the five stations', () => {
     [15.5, 'pppps', '409 AlreadyExists'],
     [16.5, 'ppppp', '201 Created'],
   ])('stand at %d s as %s', (seconds, fates, said) => {
-    expect(picture(momentOf(rejected, seconds))).toEqual({ fates, said: expect.stringContaining(said) });
+    expect(picture(momentOf(rejected, seconds))).toEqual({
+      fates,
+      said: expect.stringContaining(said),
+    });
   });
 
   test('tell nothing before the request has come to them', () => {
     const [sent, moment] = [momentOf(rejected, 13), momentOf(rejected, 13.5)];
     expect(picture(sent).fates).toBe('aaaaa');
-    expect(picture(sent, { moment, share: 0.6 })).toEqual({ fates: 'ppaaa', said: expect.not.stringContaining('403') });
+    expect(picture(sent, { moment, share: 0.6 })).toEqual({
+      fates: 'ppaaa',
+      said: expect.not.stringContaining('403'),
+    });
   });
 
   test('do not tell Bob which secret exists', () => {
-    expect(deedsOf(rejected).map((deed) => picture(after(rejected, deed)).fates)).toEqual(['psaaa', 'psaaa', 'ppiis']);
+    expect(deedsOf(rejected).map((deed) => picture(doing(rejected, deed)).fates)).toEqual([
+      'psaaa',
+      'psaaa',
+      'ppiis',
+    ]);
   });
 
   test('show what a browser does with the answer', () => {
@@ -80,8 +96,10 @@ describe('the five stations', () => {
 
   test('say why a server does not start, until it does', () => {
     const deeds = deedsOf(options);
-    expect(picture(after(options, ...deeds.slice(0, 1))).said).toContain('plugin "Magic" is unknown');
-    expect(gateOf(after(options, ...deeds))).toMatchObject({ state: 'serving', failure: '' });
+    expect(picture(doing(options, ...deeds.slice(0, 1))).said).toContain(
+      'plugin "Magic" is unknown',
+    );
+    expect(gateOf(doing(options, ...deeds))).toMatchObject({ state: 'serving', failure: '' });
   });
 });
 
@@ -91,14 +109,22 @@ describe('the pipeline', () => {
     expect(stepOf(passage, 'authentication')?.facts).toContain('user: Ann');
     expect(stepOf(passage, 'fairness')?.facts.join()).toContain('global-default');
     expect(stepOf(passage, 'authorization')?.facts[0]).toContain('RoleBinding "ann/team"');
-    expect(stepOf(passage, 'mutation')?.changes).toContainEqual({ by: 'Priority', lines: expect.arrayContaining(['+ spec.priority: 0']) });
-    expect(stepOf(passage, 'admission')).toMatchObject({ fate: 'stopped', facts: ['plugin: ResourceQuota'] });
+    expect(stepOf(passage, 'mutation')?.changes).toContainEqual({
+      by: 'Priority',
+      lines: expect.arrayContaining(['+ spec.priority: 0']),
+    });
+    expect(stepOf(passage, 'admission')).toMatchObject({
+      fate: 'stopped',
+      facts: ['plugin: ResourceQuota'],
+    });
     expect(passage?.answer?.verbatim).toContain('"kind": "Status"');
   });
 
   test('finds refusals and the requests of others, and none of the future', () => {
     const moment = momentOf(rejected, 12.5);
-    expect(ask(moment, { among: 'refused', search: 'create pods' }).requests.map(({ code }) => code)).toEqual([422, 403, 401]);
+    expect(
+      ask(moment, { among: 'refused', search: 'create pods' }).requests.map(({ code }) => code),
+    ).toEqual([422, 403, 401]);
     expect(ask(moment, { search: 'web/binding' }).passage?.user).toBe('system:kube-scheduler');
   });
 
@@ -122,10 +148,21 @@ describe('the pipeline', () => {
   test('takes every request that the form can write', () => {
     const place = { name: 'test', namespace: 'default' };
     const sent = [
-      ...(['invalid', 'privileged', 'deployment', 'secret', 'configmap'] as const).map((what) => ({ what, verb: 'create' as const })),
-      ...(['get', 'list', 'patch', 'delete'] as const).map((verb) => ({ verb, what: 'secret' as const })),
+      ...(['invalid', 'privileged', 'deployment', 'secret', 'configmap'] as const).map((what) => ({
+        what,
+        verb: 'create' as const,
+      })),
+      ...(['get', 'list', 'patch', 'delete'] as const).map((verb) => ({
+        verb,
+        what: 'secret' as const,
+      })),
     ].map((wish) => requestOf({ ...place, ...wish }, undefined));
-    const { requests } = ask(after(rejected, ...sent), { among: 'mine' });
-    expect(requests.slice(0, sent.length).map(({ code }) => code).reverse()).toEqual([422, 201, 201, 201, 201, 200, 200, 200, 200]);
+    const { requests } = ask(doing(rejected, ...sent), { among: 'mine' });
+    expect(
+      requests
+        .slice(0, sent.length)
+        .map(({ code }) => code)
+        .reverse(),
+    ).toEqual([422, 201, 201, 201, 201, 200, 200, 200, 200]);
   });
 });

@@ -1,28 +1,44 @@
 # Of each kind one object that is accepted, with the fields that its rules read. Tests damage them.
-Secret: {type: kubernetes.io/tls, data: {tls.crt: YQ==}, stringData: {tls.key: ä}, immutable: true}
-ServiceAccount: {secrets: [{name: a, kind: Secret}], imagePullSecrets: [{name: a}], automountServiceAccountToken: false}
+Secret:
+  { type: kubernetes.io/tls, data: { tls.crt: YQ== }, stringData: { tls.key: ä }, immutable: true }
+ServiceAccount:
+  {
+    secrets: [{ name: a, kind: Secret }],
+    imagePullSecrets: [{ name: a }],
+    automountServiceAccountToken: false,
+  }
 ReplicationController:
   spec:
     replicas: 2
-    selector: {a: b}
-    template: &template {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}
+    selector: { a: b }
+    template:
+      &template {
+        metadata: { labels: { a: b } },
+        spec: { containers: [{ name: c, image: nginx }] },
+      }
 StatefulSet:
   spec:
     serviceName: a
-    selector: {matchLabels: {a: b}}
+    selector: { matchLabels: { a: b } }
     template: *template
     podManagementPolicy: Parallel
-    ordinals: {start: 1}
-    updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 1}}
-    persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}
-    volumeClaimTemplates: [{metadata: {name: v}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+    ordinals: { start: 1 }
+    updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 1 } }
+    persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }
+    volumeClaimTemplates:
+      [
+        {
+          metadata: { name: v },
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } },
+        },
+      ]
 DaemonSet:
   spec:
-    selector: {matchLabels: {a: b}}
+    selector: { matchLabels: { a: b } }
     template: *template
     minReadySeconds: 1
-    updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 0, maxSurge: 50%}}
-ControllerRevision: {revision: 1, data: {spec: {}}}
+    updateStrategy: { type: RollingUpdate, rollingUpdate: { maxUnavailable: 0, maxSurge: 50% } }
+ControllerRevision: { revision: 1, data: { spec: {} } }
 Job:
   spec:
     completionMode: Indexed
@@ -33,57 +49,127 @@ Job:
     managedBy: a.io/b
     podFailurePolicy:
       rules:
-        - {action: FailIndex, onExitCodes: {containerName: c, operator: In, values: [1, 2]}}
-        - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
-    template: &once {metadata: {labels: {a: b}}, spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}
+        - { action: FailIndex, onExitCodes: { containerName: c, operator: In, values: [1, 2] } }
+        - { action: Ignore, onPodConditions: [{ type: DisruptionTarget }] }
+    template:
+      &once {
+        metadata: { labels: { a: b } },
+        spec: { restartPolicy: Never, containers: [{ name: c, image: busybox }] },
+      }
 CronJob:
-  spec: {schedule: "*/5 * * * MON", timeZone: Asia/Seoul, concurrencyPolicy: Forbid, startingDeadlineSeconds: 9, jobTemplate: {spec: {template: *once}}}
+  spec:
+    {
+      schedule: "*/5 * * * MON",
+      timeZone: Asia/Seoul,
+      concurrencyPolicy: Forbid,
+      startingDeadlineSeconds: 9,
+      jobTemplate: { spec: { template: *once } },
+    }
 HorizontalPodAutoscaler:
   spec:
-    scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}
+    scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: a }
     minReplicas: 2
     maxReplicas: 3
     metrics:
-      - {type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}
-      - {type: External, external: {metric: {name: a}, target: {type: AverageValue, averageValue: 1}}}
-    behavior: {scaleDown: {stabilizationWindowSeconds: 9, policies: [{type: Pods, value: 1, periodSeconds: 9}]}}
-Endpoints: {subsets: [{addresses: [{ip: 10.0.0.1, hostname: a}], ports: [{name: a, port: 80}, {name: b, port: 81, protocol: UDP}]}]}
-EndpointSlice: {addressType: IPv4, endpoints: [{addresses: [10.0.0.1], nodeName: a}], ports: [{name: a, port: 80}, {port: 81}]}
+      - {
+          type: Resource,
+          resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } },
+        }
+      - {
+          type: External,
+          external: { metric: { name: a }, target: { type: AverageValue, averageValue: 1 } },
+        }
+    behavior:
+      {
+        scaleDown:
+          { stabilizationWindowSeconds: 9, policies: [{ type: Pods, value: 1, periodSeconds: 9 }] },
+      }
+Endpoints:
+  {
+    subsets:
+      [
+        {
+          addresses: [{ ip: 10.0.0.1, hostname: a }],
+          ports: [{ name: a, port: 80 }, { name: b, port: 81, protocol: UDP }],
+        },
+      ],
+  }
+EndpointSlice:
+  {
+    addressType: IPv4,
+    endpoints: [{ addresses: [10.0.0.1], nodeName: a }],
+    ports: [{ name: a, port: 80 }, { port: 81 }],
+  }
 Ingress:
   spec:
     ingressClassName: a
-    defaultBackend: {resource: {apiGroup: a.io, kind: A, name: a}}
-    tls: [{hosts: [a.io], secretName: a}]
-    rules: [{host: "*.a.io", http: {paths: [{path: /a, pathType: Prefix, backend: {service: {name: a, port: {number: 80}}}}]}}]
-IngressClass: {spec: {controller: a.io/b, parameters: {apiGroup: a.io, kind: A, name: a, scope: Namespace, namespace: a}}}
+    defaultBackend: { resource: { apiGroup: a.io, kind: A, name: a } }
+    tls: [{ hosts: [a.io], secretName: a }]
+    rules:
+      [
+        {
+          host: "*.a.io",
+          http:
+            {
+              paths:
+                [
+                  {
+                    path: /a,
+                    pathType: Prefix,
+                    backend: { service: { name: a, port: { number: 80 } } },
+                  },
+                ],
+            },
+        },
+      ]
+IngressClass:
+  {
+    spec:
+      {
+        controller: a.io/b,
+        parameters: { apiGroup: a.io, kind: A, name: a, scope: Namespace, namespace: a },
+      },
+  }
 NetworkPolicy:
   spec:
-    podSelector: {matchLabels: {a: b}}
+    podSelector: { matchLabels: { a: b } }
     policyTypes: [Egress]
-    ingress: [{from: [{ipBlock: {cidr: 10.0.0.0/8, except: [10.1.0.0/16]}}], ports: [{port: 80, endPort: 90}]}]
-    egress: [{to: [{namespaceSelector: {}}], ports: [{port: dns, protocol: UDP}]}]
-RuntimeClass: {handler: a, overhead: {podFixed: {cpu: 1}}, scheduling: {nodeSelector: {a: b}, tolerations: [{key: a, operator: Exists}]}}
+    ingress:
+      [
+        {
+          from: [{ ipBlock: { cidr: 10.0.0.0/8, except: [10.1.0.0/16] } }],
+          ports: [{ port: 80, endPort: 90 }],
+        },
+      ]
+    egress: [{ to: [{ namespaceSelector: {} }], ports: [{ port: dns, protocol: UDP }] }]
+RuntimeClass:
+  {
+    handler: a,
+    overhead: { podFixed: { cpu: 1 } },
+    scheduling: { nodeSelector: { a: b }, tolerations: [{ key: a, operator: Exists }] },
+  }
 CustomResourceDefinition:
-  metadata: {name: tabs.kinds.example.com}
+  metadata: { name: tabs.kinds.example.com }
   spec:
     group: kinds.example.com
     scope: Namespaced
-    names: {plural: tabs, kind: Tab, shortNames: [tb]}
+    names: { plural: tabs, kind: Tab, shortNames: [tb] }
     versions:
       - name: v1
         served: true
         storage: true
-        subresources: {status: {}, scale: {specReplicasPath: .spec.size, statusReplicasPath: .status.size}}
-        additionalPrinterColumns: [{name: Size, type: integer, jsonPath: .spec.size}]
+        subresources:
+          { status: {}, scale: { specReplicasPath: .spec.size, statusReplicasPath: .status.size } }
+        additionalPrinterColumns: [{ name: Size, type: integer, jsonPath: .spec.size }]
         schema:
           openAPIV3Schema:
             type: object
             properties:
-              status: {x-kubernetes-preserve-unknown-fields: true}
+              status: { x-kubernetes-preserve-unknown-fields: true }
               spec:
                 type: object
                 required: [mode]
                 properties:
-                  mode: {type: string, enum: [a, b]}
-                  size: {type: integer, default: 1, minimum: 1, maximum: 9}
-                  tags: {type: array, minItems: 1, items: {type: string, pattern: "^[a-z]+$"}}
+                  mode: { type: string, enum: [a, b] }
+                  size: { type: integer, default: 1, minimum: 1, maximum: 9 }
+                  tags: { type: array, minItems: 1, items: { type: string, pattern: "^[a-z]+$" } }

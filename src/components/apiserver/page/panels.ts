@@ -45,7 +45,19 @@ export const pipeline = panel({
 /** The same in five stations. A layer that is called as a switch points at it. */
 export const gate = figure({
   name: 'gate',
-  layers: ['stations', 'request', 'rights', 'quota', 'names', 'switches', 'file', 'allow-privileged', 'token-auth-file', 'cors-allowed-origins', 'apiserver-count'],
+  layers: [
+    'stations',
+    'request',
+    'rights',
+    'quota',
+    'names',
+    'switches',
+    'file',
+    'allow-privileged',
+    'token-auth-file',
+    'cors-allowed-origins',
+    'apiserver-count',
+  ],
   asks: 'below',
   glides: true,
   load: () => import('./gate/GateFigure'),

@@ -47,11 +47,28 @@ export function GatePicture({ size, side, variant }: PanelProps) {
   const show = new Set(['stations', 'request', ...last.filter((one) => LASTING.includes(one))]);
   const isNarrow = size.width < 620;
   const height = variant === 'article' ? 370 : size.height - LINE;
-  const scale = Math.max(0.5, isNarrow ? Math.min(1, height / 370) : Math.min(1, size.width / LEAST.width, height / LEAST.height));
-  const paper = { width: Math.floor(isNarrow ? size.width : size.width / scale), height: Math.floor(height / scale) };
+  const scale = Math.max(
+    0.5,
+    isNarrow
+      ? Math.min(1, height / 370)
+      : Math.min(1, size.width / LEAST.width, height / LEAST.height),
+  );
+  const paper = {
+    width: Math.floor(isNarrow ? size.width : size.width / scale),
+    height: Math.floor(height / scale),
+  };
   const margin = isNarrow ? 1 : 16;
   const room = { ...paper, x: margin, y: 0, width: paper.width - 2 * margin };
-  const marks = layoutGate({ gate, size: paper, room, show, ever: show, next: null, selection, texts: texts[lang] });
+  const marks = layoutGate({
+    gate,
+    size: paper,
+    room,
+    show,
+    ever: show,
+    next: null,
+    selection,
+    texts: texts[lang],
+  });
   return (
     <div className="cluster-map gate-map story">
       <Drawing

@@ -14,7 +14,12 @@ const AMONG: readonly Among[] = ['all', 'refused', 'changes', 'mine'];
 
 /** Any request of the run with all its stages, and the same request under another option. */
 export default function PipelinePanel({ size, variant, side }: PanelProps) {
-  return <Pipeline side={side} isWide={size.width >= (variant === 'projector' ? WIDE.wall : WIDE.desk)} />;
+  return (
+    <Pipeline
+      side={side}
+      isWide={size.width >= (variant === 'projector' ? WIDE.wall : WIDE.desk)}
+    />
+  );
 }
 
 const NEWEST = { request: '', among: 'all' as Among, search: '' };
@@ -23,7 +28,9 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const [choice, choose] = useState(NEWEST);
   const [option, setOption] = useState('');
-  const [mark, setMark] = useState<{ request: string; stage: Step; isSecond: boolean } | null>(null);
+  const [mark, setMark] = useState<{ request: string; stage: Step; isSecond: boolean } | null>(
+    null,
+  );
   const answer = useAsked('pipeline', { ...choice, option }, side);
   if (answer === undefined) return <div data-busy />;
   const { passage, variant, options, requests } = answer;
@@ -41,42 +48,71 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
   );
   return (
     <section className="pipeline" aria-label={words.title} data-wide={isWide}>
-      {side === 'own' && <WhatIfForm cast={answer.cast} words={words} onSend={() => choose(NEWEST)} />}
+      {side === 'own' && (
+        <WhatIfForm cast={answer.cast} words={words} onSend={() => choose(NEWEST)} />
+      )}
       {passage !== null && (
         <>
           <p className="pipeline-row" lang="en">
             <b>{passage.wish}</b>
-            <code>{passage.method} {passage.path}</code>
+            <code>
+              {passage.method} {passage.path}
+            </code>
             <span className="look">{passage.user}</span>
           </p>
           {track(passage)}
           <label className="pipeline-row">
             <span className="label">{words.variant}</span>
-            <select value={options.includes(option) ? option : ''} onChange={({ target }) => setOption(target.value)}>
+            <select
+              value={options.includes(option) ? option : ''}
+              onChange={({ target }) => setOption(target.value)}
+            >
               <option value="">{words.noVariant}</option>
-              {options.map((one) => <option key={one}>{one}</option>)}
+              {options.map((one) => (
+                <option key={one}>{one}</option>
+              ))}
             </select>
           </label>
           {variant !== null && track(variant)}
         </>
       )}
       <div className="pipeline-foot">
-        {told === null ? <div /> : <Why passage={told} stage={stage} option={told === variant ? option : ''} words={words} />}
+        {told === null ? (
+          <div />
+        ) : (
+          <Why passage={told} stage={stage} option={told === variant ? option : ''} words={words} />
+        )}
         <div className="pipeline-requests">
           <div className="pipeline-row">
             <span className="label">{words.requests}</span>
             {AMONG.map((among) => (
-              <button key={among} type="button" className="quiet" aria-pressed={among === choice.among} onClick={() => choose({ ...choice, among, request: '' })}>
+              <button
+                key={among}
+                type="button"
+                className="quiet"
+                aria-pressed={among === choice.among}
+                onClick={() => choose({ ...choice, among, request: '' })}
+              >
                 {words.among[among]}
               </button>
             ))}
-            <input type="search" aria-label={words.search} placeholder={words.search} value={choice.search} onChange={({ target }) => choose({ ...choice, search: target.value, request: '' })} />
+            <input
+              type="search"
+              aria-label={words.search}
+              placeholder={words.search}
+              value={choice.search}
+              onChange={({ target }) => choose({ ...choice, search: target.value, request: '' })}
+            />
           </div>
           {requests.length === 0 && <p className="look">{words.none}</p>}
           <ul lang="en">
             {requests.map(({ id, code, wish, who, at }) => (
               <li key={id}>
-                <button type="button" aria-pressed={id === passage?.id} onClick={() => choose({ ...choice, request: id })}>
+                <button
+                  type="button"
+                  aria-pressed={id === passage?.id}
+                  onClick={() => choose({ ...choice, request: id })}
+                >
                   <b data-refused={(code ?? 0) >= 400}>{code ?? '…'}</b>
                   <span>{wish}</span>
                   <span>{who}</span>
@@ -97,7 +133,13 @@ function tellingStage({ steps }: Passage): Step {
   return (held ?? steps.find(({ changes }) => changes.length > 0))?.stage ?? 'authorization';
 }
 
-function Track(props: { passage: Passage; isSecond: boolean; chosen: Step | null; words: GateTexts; onChoose: (stage: Step) => void }) {
+function Track(props: {
+  passage: Passage;
+  isSecond: boolean;
+  chosen: Step | null;
+  words: GateTexts;
+  onChoose: (stage: Step) => void;
+}) {
   const { passage, isSecond, chosen, words, onChoose } = props;
   const { steps, answer, origin } = passage;
   return (
@@ -105,7 +147,14 @@ function Track(props: { passage: Passage; isSecond: boolean; chosen: Step | null
       <ol className={isSecond ? 'pipeline-track second' : 'pipeline-track'}>
         {steps.map(({ stage, fate }) => (
           <li key={stage}>
-            <button type="button" data-stage={stage} data-fate={fate} aria-label={`${words.stages[stage][0]}: ${words.fates[fate]}`} aria-pressed={stage === chosen} onClick={() => onChoose(stage)}>
+            <button
+              type="button"
+              data-stage={stage}
+              data-fate={fate}
+              aria-label={`${words.stages[stage][0]}: ${words.fates[fate]}`}
+              aria-pressed={stage === chosen}
+              onClick={() => onChoose(stage)}
+            >
               <span>{words.stages[stage][0]}</span>
               <i />
             </button>
@@ -113,7 +162,8 @@ function Track(props: { passage: Passage; isSecond: boolean; chosen: Step | null
         ))}
       </ol>
       <p className="pipeline-verdict" data-refused={(answer?.code ?? 0) >= 400}>
-        <b>{answer === null ? words.unanswered : verdictOf(answer)}</b> <code lang="en">{answer?.message}</code>{' '}
+        <b>{answer === null ? words.unanswered : verdictOf(answer)}</b>{' '}
+        <code lang="en">{answer?.message}</code>{' '}
         {answer !== null && origin !== '' && (answer.isForPage ? words.handed : words.hidden)}
       </p>
     </>
@@ -127,7 +177,9 @@ function Why(props: { passage: Passage; stage: Step | null; option: string; word
   return (
     <div className="pipeline-why">
       {option !== '' && <code>{option}</code>}
-      <p>{words.stages[step.stage][1]} <b>{words.fates[step.fate]}</b></p>
+      <p>
+        {words.stages[step.stage][1]} <b>{words.fates[step.fate]}</b>
+      </p>
       {step.facts.length > 0 && <pre lang="en">{step.facts.join('\n')}</pre>}
       {step.changes.map(({ by, lines }) => (
         <div key={by + lines.join()} className="pipeline-change" lang="en">

@@ -7,7 +7,13 @@ import type { Action } from '../../../list';
 import type { Cast } from '../../gateScenery';
 import type { GateTexts } from './gateTexts';
 
-const METHODS = { create: 'POST', get: 'GET', list: 'GET', patch: 'PATCH', delete: 'DELETE' } as const;
+const METHODS = {
+  create: 'POST',
+  get: 'GET',
+  list: 'GET',
+  patch: 'PATCH',
+  delete: 'DELETE',
+} as const;
 
 interface Wish {
   readonly verb: keyof typeof METHODS;
@@ -26,7 +32,10 @@ function manifestOf({ what, name }: Wish) {
     deployment: {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
-      spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: spec({}) } },
+      spec: {
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: spec({}) },
+      },
     },
     configmap: { kind: 'ConfigMap', data: { color: 'blue' } },
     secret: { kind: 'Secret', stringData: { word: 'sesame' } },
@@ -55,13 +64,28 @@ export function requestOf(wish: Wish, by: Speaker): Action {
 const ANSWERED = 200_000;
 
 /** Sends a real request, on a branch of the run. */
-export function WhatIfForm({ cast, words, onSend }: { cast: Cast; words: GateTexts; onSend: () => void }) {
+export function WhatIfForm({
+  cast,
+  words,
+  onSend,
+}: {
+  cast: Cast;
+  words: GateTexts;
+  onSend: () => void;
+}) {
   const { store, session } = useOrrery();
   const canAct = useOrreryState(obstacleToActing) === 'none';
-  const [wish, setWish] = useState({ who: 'admin', verb: 'create' as Wish['verb'], what: 'pod' as Wish['what'], name: 'test', namespace: '' });
+  const [wish, setWish] = useState({
+    who: 'admin',
+    verb: 'create' as Wish['verb'],
+    what: 'pod' as Wish['what'],
+    name: 'test',
+    namespace: '',
+  });
   const namespaces = [...new Set(['default', ...cast.namespaces])];
   // One that the document has made is what it is about.
-  const namespace = wish.namespace || (namespaces.findLast((one) => !one.startsWith('kube-')) ?? '');
+  const namespace =
+    wish.namespace || (namespaces.findLast((one) => !one.startsWith('kube-')) ?? '');
   const chosen = { ...wish, namespace };
   const speakers: readonly (readonly [string, string, Speaker])[] = [
     ['admin', words.speakers.admin, undefined],
@@ -76,20 +100,54 @@ export function WhatIfForm({ cast, words, onSend }: { cast: Cast; words: GateTex
     await session.settled();
     session.step({ at: store.getState().instant.at + ANSWERED });
   }
-  const menu = (field: keyof typeof wish, choices: readonly (readonly [string, string?, ...unknown[]])[]) => (
-    <select aria-label={words[field]} title={words[field]} value={chosen[field]} onChange={({ target }) => setWish({ ...wish, [field]: target.value })}>
-      {choices.map(([value, text = value]) => <option key={value} value={value}>{text}</option>)}
+  const menu = (
+    field: keyof typeof wish,
+    choices: readonly (readonly [string, string?, ...unknown[]])[],
+  ) => (
+    <select
+      aria-label={words[field]}
+      title={words[field]}
+      value={chosen[field]}
+      onChange={({ target }) => setWish({ ...wish, [field]: target.value })}
+    >
+      {choices.map(([value, text = value]) => (
+        <option key={value} value={value}>
+          {text}
+        </option>
+      ))}
     </select>
   );
   return (
-    <form className="pipeline-row" onSubmit={(event) => { event.preventDefault(); void send(); }}>
+    <form
+      className="pipeline-row"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void send();
+      }}
+    >
       <span className="label">{words.whatIf}</span>
       {menu('who', speakers)}
-      {menu('verb', Object.keys(METHODS).map((one) => [one]))}
+      {menu(
+        'verb',
+        Object.keys(METHODS).map((one) => [one]),
+      )}
       {menu('what', Object.entries(words.things))}
-      <input aria-label={words.name} title={words.name} required maxLength={100} disabled={wish.verb === 'list'} value={wish.name} onChange={({ target }) => setWish({ ...wish, name: target.value })} />
-      {menu('namespace', namespaces.map((one) => [one, `-n ${one}`]))}
-      <button type="submit" className="btn primary" disabled={!canAct}>{words.send}</button>
+      <input
+        aria-label={words.name}
+        title={words.name}
+        required
+        maxLength={100}
+        disabled={wish.verb === 'list'}
+        value={wish.name}
+        onChange={({ target }) => setWish({ ...wish, name: target.value })}
+      />
+      {menu(
+        'namespace',
+        namespaces.map((one) => [one, `-n ${one}`]),
+      )}
+      <button type="submit" className="btn primary" disabled={!canAct}>
+        {words.send}
+      </button>
     </form>
   );
 }

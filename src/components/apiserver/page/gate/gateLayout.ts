@@ -1,7 +1,19 @@
 import type { FigureProps } from '../../../panel';
 import type { GateView } from '../../gateScenery';
 import type { Fate, Passage } from '../../passages';
-import { type Area, type ClusterMarks, type Point, pathOf, STRIPE, stripeOf, type Thing, type Wire, type Word, widthOf, withSelection } from '../clusterMarks';
+import {
+  type Area,
+  type ClusterMarks,
+  type Point,
+  pathOf,
+  STRIPE,
+  stripeOf,
+  type Thing,
+  type Wire,
+  type Word,
+  widthOf,
+  withSelection,
+} from '../clusterMarks';
 import { type GateTexts, SWITCHES, verdictOf } from './gateTexts';
 
 /** The pipeline as a lesson tells it: who asks, five stations inside the API server, and its answer under them. */
@@ -32,11 +44,17 @@ export function layoutGate(input: GateInput): ClusterMarks {
     const [from, to] = [plan.at(i), plan.at(i + 1)];
     const look = reach >= i + 1 - SHORT ? 'rail gone' : 'rail';
     if (i === 0 && here === null) return { look, path: '' };
-    return { look, path: pathOf([along(plan, from, i === 0 ? 0 : plan.radius), along(plan, to, -plan.radius)]) };
+    return {
+      look,
+      path: pathOf([along(plan, from, i === 0 ? 0 : plan.radius), along(plan, to, -plan.radius)]),
+    };
   });
   const hasFile = show.has('file');
   if (hasFile && !plan.isNarrow)
-    wires.push({ look: 'rail', path: `M${plan.file.x + plan.file.width} ${plan.switches.y + 20}H${plan.switches.x}` });
+    wires.push({
+      look: 'rail',
+      path: `M${plan.file.x + plan.file.width} ${plan.switches.y + 20}H${plan.switches.x}`,
+    });
   const things = [
     serverOf(input, plan),
     ...(show.has('switches') ? switchesOf(input, plan) : []),
@@ -84,15 +102,27 @@ function planOf({ room, ever }: GateInput) {
     : { x: room.x, y: rail - 54, width: card, height: 108 };
   /** 0 = where a request sets out, 1 to 5 the stations. */
   function at(place: number): Point {
-    if (isUpright) return { x: x + 30, y: place === 0 ? top + sender.height : server.y + (place - 0.35) * pitch };
+    if (isUpright)
+      return {
+        x: x + 30,
+        y: place === 0 ? top + sender.height : server.y + (place - 0.35) * pitch,
+      };
     const start = isNarrow ? x : room.x + card;
     return { x: place === 0 ? start : x + 10 + (place - 0.5) * pitch, y: rail };
   }
   const inset = isNarrow ? STRIPE : 14;
   return {
     ...{ isNarrow, isUpright, hasSwitches, type, radius, pitch, server, sender, at },
-    switches: { x: x + inset, y: server.y + (isNarrow ? 2 : 10), width: width - 2 * inset, columns, row },
-    file: isNarrow ? { ...sender, x: x + half + 8 } : { x: room.x, y: server.y, width: card, height: 88 },
+    switches: {
+      x: x + inset,
+      y: server.y + (isNarrow ? 2 : 10),
+      width: width - 2 * inset,
+      columns,
+      row,
+    },
+    file: isNarrow
+      ? { ...sender, x: x + half + 8 }
+      : { x: room.x, y: server.y, width: card, height: 88 },
     answer: { x, y: server.y + server.height + (isNarrow ? 4 : 14), width },
   };
 }
@@ -102,7 +132,7 @@ function along({ isUpright }: Plan, { x, y }: Point, by: number): Point {
 }
 
 /** The station that stands for the stage at which a request is, or was answered. */
-function stationAt({ stage, refuser, answer }: Passage): Station {
+function stationAt({ stage, refuser }: Passage): Station {
   switch (stage) {
     case null:
     case 'cors':
@@ -119,9 +149,7 @@ function stationAt({ stage, refuser, answer }: Passage): Station {
     case 'reading':
       return 'storage';
     default:
-      if (refuser !== '') return 'admission';
-      // What is missing or has changed is found out on the way, and is no fault of the writing.
-      return answer?.code === 404 || answer?.code === 409 ? 'storage' : 'validation';
+      return refuser === '' ? 'validation' : 'admission';
   }
 }
 
@@ -147,7 +175,9 @@ function fateAt(passage: Passage | null, station: Station): Fate {
 }
 
 function stepAt(passage: Passage | null, station: Station) {
-  return passage?.steps.find(({ stage }) => stage === station || (stage === 'reading' && station === 'storage'));
+  return passage?.steps.find(
+    ({ stage }) => stage === station || (stage === 'reading' && station === 'storage'),
+  );
 }
 
 function stationOf(input: GateInput, plan: Plan, station: Station, passage: Passage | null): Thing {
@@ -157,19 +187,26 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
   const fate = fateAt(passage, station);
   const step = stepAt(passage, station);
   const [usual = '', term = ''] = texts.stations[station];
-  const title = station === 'storage' && (passage?.verb ?? 'create') !== 'create' ? texts.isThere : usual;
+  const title =
+    station === 'storage' && (passage?.verb ?? 'create') !== 'create' ? texts.isThere : usual;
   const notes = notesAt(input, station);
   const middle = { x, anchor: 'middle' } as const;
   let words: Word[];
   if (plan.isUpright)
     words = [
       ...rowsOf([title], { x: x + 24, y: y + 6 }, 17, 'name'),
-      ...rowsOf(notes, { x: server.x + server.width - 16, y: y + 13 - notes.length * 8, anchor: 'end' }, type.small, 'detail'),
+      ...rowsOf(
+        notes,
+        { x: server.x + server.width - 16, y: y + 13 - notes.length * 8, anchor: 'end' },
+        type.small,
+        'detail',
+      ),
     ];
   else if (plan.isNarrow) {
     const lines = widthOf(title, 12) > pitch - 4 ? title.split(' ') : [title];
     words = rowsOf(lines, { ...middle, y: y - 3 - lines.length * 13 }, 12, 'name', 13);
-  } else if (plan.hasSwitches) words = rowsOf([title], { ...middle, y: y - radius - 14 }, type.name, 'name');
+  } else if (plan.hasSwitches)
+    words = rowsOf([title], { ...middle, y: y - radius - 14 }, type.name, 'name');
   else
     words = [
       ...rowsOf([title], { ...middle, y: y - radius - 40 }, type.name, 'name'),
@@ -184,14 +221,19 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
     look: `station is-${fate}`,
     radius: fate === 'stopped' ? radius / 4 : radius,
     trim: signOf(fate, { x, y }, radius * 0.4),
-    label: [texts.stages[step?.stage ?? station][1], ...(passage === null ? [] : [texts.fates[fate]]), ...why].join(' '),
+    label: [
+      texts.stages[step?.stage ?? station][1],
+      ...(passage === null ? [] : [texts.fates[fate]]),
+      ...why,
+    ].join(' '),
     words,
   };
 }
 
 function signOf(fate: Fate, { x, y }: Point, r: number): string {
   if (fate === 'passed') return `M${x - r} ${y}l${r * 0.7} ${r * 0.7}L${x + r} ${y - r * 0.7}`;
-  if (fate === 'stopped') return `M${x - r} ${y - r}L${x + r} ${y + r}M${x + r} ${y - r}L${x - r} ${y + r}`;
+  if (fate === 'stopped')
+    return `M${x - r} ${y - r}L${x + r} ${y + r}M${x + r} ${y - r}L${x - r} ${y + r}`;
   return fate === 'idle' ? `M${x - r} ${y}H${x + r}` : '';
 }
 
@@ -199,8 +241,10 @@ function signOf(fate: Fate, { x, y }: Point, r: number): string {
 function notesAt({ gate, show, texts }: GateInput, station: Station): readonly string[] {
   const { rights, quota, pods } = gate;
   if (station === 'authorization' && show.has('rights')) return rights.slice(0, 2);
-  if (station === 'admission' && show.has('quota') && quota !== null) return [texts.quota(pods.length, quota)];
-  if (station === 'storage' && show.has('names') && pods.length > 0) return [texts.taken(clipped(pods.join(', '), 12))];
+  if (station === 'admission' && show.has('quota') && quota !== null)
+    return [texts.quota(pods.length, quota)];
+  if (station === 'storage' && show.has('names') && pods.length > 0)
+    return [texts.taken(clipped(pods.join(', '), 12))];
   return [];
 }
 
@@ -229,7 +273,12 @@ function serverOf({ gate, show, texts }: GateInput, { server, type, isNarrow }: 
     layer: 'stations',
     look: gate.state === 'serving' ? 'gate' : 'gate stopped',
     trim: stripeOf(server) + stripeOf({ ...server, x: server.x + server.width - STRIPE }),
-    words: rowsOf([title], { x: server.x + server.width / 2, y: server.y - (isNarrow ? 5 : 12), anchor: 'middle' }, type.name, 'name'),
+    words: rowsOf(
+      [title],
+      { x: server.x + server.width / 2, y: server.y - (isNarrow ? 5 : 12), anchor: 'middle' },
+      type.name,
+      'name',
+    ),
   };
 }
 
@@ -254,21 +303,37 @@ function switchesOf({ gate, show, texts }: GateInput, { switches, isNarrow, type
       label: `--${name}: ${value}. ${texts.switches[name]}`,
       words: [
         ...rowsOf([`--${name}`], { x: x + inset, y: y + row * 0.39 }, size, 'said'),
-        ...rowsOf([clipped(value, lettersIn(width, size))], { x: x + inset, y: y + row * (isNarrow ? 0.82 : 0.77) }, size, isMeant ? 'name' : 'detail'),
+        ...rowsOf(
+          [clipped(value, lettersIn(width, size))],
+          { x: x + inset, y: y + row * (isNarrow ? 0.82 : 0.77) },
+          size,
+          isMeant ? 'name' : 'detail',
+        ),
       ],
     };
   });
 }
 
 /** A title, and under it what a machine would read. */
-function cardWords({ type, isNarrow }: Plan, area: Area, title: string, lines: readonly string[]): Word[] {
+function cardWords(
+  { type, isNarrow }: Plan,
+  area: Area,
+  title: string,
+  lines: readonly string[],
+): Word[] {
   const x = area.x + (isNarrow ? 12 : 16);
   const leading = isNarrow ? 15 : 20;
   const most = lettersIn(area.width - 20, type.small);
   const y = area.y + (area.height - lines.length * leading) / 2 + type.name * 0.25;
   return [
     ...rowsOf([title], { x, y }, type.name, 'name'),
-    ...rowsOf(lines.map((line) => clipped(line, most)), { x, y: y + leading + 2 }, type.small, 'said', leading),
+    ...rowsOf(
+      lines.map((line) => clipped(line, most)),
+      { x, y: y + leading + 2 },
+      type.small,
+      'said',
+      leading,
+    ),
   ];
 }
 
@@ -300,7 +365,10 @@ function senderOf({ gate, texts }: GateInput, plan: Plan, passage: Passage): Thi
     layer: 'request',
     look: 'box of-kubectl',
     // A browser's window has a bar.
-    trim: origin === '' || plan.isNarrow ? stripeOf(plan.sender) : `${dots}M${x} ${y + 15}h${width}v1H${x}Z`,
+    trim:
+      origin === '' || plan.isNarrow
+        ? stripeOf(plan.sender)
+        : `${dots}M${x} ${y + 15}h${width}v1H${x}Z`,
     label: texts.sends(who, `${method} ${path}`),
     words: cardWords(plan, plan.sender, who, lines.slice(plan.isNarrow ? -2 : 0)),
   };
@@ -321,9 +389,19 @@ function answerOf({ gate, texts }: GateInput, plan: Plan, passage: Passage | nul
   return [saidOf(plan, verdict, said, `${look} prose`, texts.stages.cors[1])];
 }
 
-function saidOf({ answer, type }: Plan, title: string, text: string, look: string, why: string): Thing {
+function saidOf(
+  { answer, type }: Plan,
+  title: string,
+  text: string,
+  look: string,
+  why: string,
+): Thing {
   const lines = wrapped(text, lettersIn(answer.width, type.said));
-  const at = { x: answer.x + answer.width / 2, y: answer.y + type.verdict, anchor: 'middle' } as const;
+  const at = {
+    x: answer.x + answer.width / 2,
+    y: answer.y + type.verdict,
+    anchor: 'middle',
+  } as const;
   return {
     ...answer,
     height: type.verdict + 12 + lines.length * type.said * 1.35,
@@ -338,7 +416,13 @@ function saidOf({ answer, type }: Plan, title: string, text: string, look: strin
   };
 }
 
-function rowsOf(lines: readonly string[], at: Point & Pick<Word, 'anchor'>, size: number, tone: Word['tone'], leading = size * 1.35): Word[] {
+function rowsOf(
+  lines: readonly string[],
+  at: Point & Pick<Word, 'anchor'>,
+  size: number,
+  tone: Word['tone'],
+  leading = size * 1.35,
+): Word[] {
   return lines.map((text, i) => ({ ...at, y: at.y + i * leading, text, size, tone }));
 }
 
