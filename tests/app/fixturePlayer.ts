@@ -154,6 +154,7 @@ export class FixturePlayer implements Player {
       kubeObject: null,
       apiAnswers: [],
 pipeline: { requests: [], passage: null, variant: null, options: [], cast: { tokens: [], namespaces: [], users: [] } },
+      auditLog: [],
       etcdReached: null,
       explain: null,
       notes: [],

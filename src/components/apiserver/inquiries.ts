@@ -15,7 +15,9 @@ import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
 import { type PipelineAsk, pipelineOf } from './passages';
 import { decode } from './sim/etcd';
+import { withOwners } from './sim/fields/managers';
 import { agesAt } from './sim/table';
+import type { AuditEvent } from './types';
 
 /** Who has made an object, and who ends it. */
 type Sentence = 'objectMade' | 'objectEnds' | 'objectGone';
@@ -27,7 +29,7 @@ type Reason = ReasonOf<ReasonCode>;
 export interface ObjectAnswer {
   /** As its view is called. */
   readonly id: string;
-  /** As it lies in etcd; null = it is not there. */
+  /** As it lies in etcd, but for `managedFields`, which kubectl hides too; null = it is not there. */
   readonly object: KubeObject | null;
   /** Its line of `kubectl get -o wide`, by the names of the columns. */
   readonly facts: readonly { readonly name: string; readonly value: string }[];
@@ -57,6 +59,8 @@ export const answers = {
       ...pipelineOf(moment, ask),
       cast: castOf(moment),
     }),
+    /** The last lines of its audit log that have `word` in them, the newest first. */
+    auditLog,
   },
   /** `made/pod/default/web`: why it is there. `ended/pod/default/web`: why it goes, or is gone. */
   explain(moment, selection) {
@@ -80,7 +84,7 @@ function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAn
   const columns = object === null ? [] : kind.columns.filter(({ name }) => name !== 'Name');
   return {
     id,
-    object,
+    object: object && withOwners(object, [], null),
     facts: columns.map(({ name, cell }) => ({
       name,
       value: String(cell(object as KubeObject, since)), // without it there are no columns
@@ -121,6 +125,21 @@ function lastAnswers({ history, step }: Moment, { id }: { readonly id: string })
 interface Replied extends Pick<ApiRequest, 'method' | 'path'> {
   readonly request: string;
   readonly code: number;
+}
+
+function auditLog(
+  { history, step }: Moment,
+  { id, word }: { readonly id: string; readonly word: string },
+) {
+  const found: { readonly at: number; readonly line: AuditEvent }[] = [];
+  for (let event = step - 1; event >= 0 && found.length < ANSWERS; event -= 1) {
+    const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
+    if (to !== id) continue;
+    for (const { reason, data } of notes.toReversed())
+      if (reason === 'audited' && JSON.stringify(data).includes(word))
+        found.push({ at, line: data as AuditEvent });
+  }
+  return found.slice(0, ANSWERS);
 }
 
 function kindOfId(id: string): Kind | null {

@@ -273,7 +273,7 @@ describe('whoever watches', () => {
       const path = `${maps}?watch=true&resourceVersion=0&timeoutSeconds=3000`;
       const { id } = send(cluster, 'apiserver/apiserver', { method: 'GET', path })();
       const members = cluster.entities(/^etcd\//);
-      for (let round = 0; round < 9; round += 1) {
+      for (let round = 0; round < 12; round += 1) {
         const victim = members[(round * seed) % members.length] ?? '';
         cluster.tell(victim, { type: round % 3 === 2 ? 'PAUSE' : 'STOP' });
         const answers = ['a', 'b'].map((name) =>

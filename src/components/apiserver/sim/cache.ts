@@ -106,6 +106,12 @@ export function objectsUnder({ state }: ServerTurn, prefix: string): KubeObject[
   return state.cache.objects.range(prefix, prefixInterval(prefix).end).map(([, object]) => object);
 }
 
+export function unseenBy({ state }: ServerTurn): KubeObject[] {
+  return state.unseen.filter(
+    ({ metadata }) => Number(metadata.resourceVersion) > state.cache.revision,
+  );
+}
+
 function setCache(turn: ServerTurn, change: Partial<WatchCache>): void {
   turn.state = { ...turn.state, cache: { ...turn.state.cache, ...change } };
 }

@@ -4,6 +4,7 @@ import { wake } from '../../../kube/daemon';
 import type { KvResponse } from '../../etcd/kv/types';
 import { kindAt } from '../kinds';
 import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
+import { addressAt } from '../kinds/serviceKind';
 import type { Compactor } from '../types';
 import { askEtcd, rangeOf, type ServerTurn } from './etcd';
 import { registryKey } from './reading';
@@ -96,7 +97,6 @@ const FOUNDED = [
         labels: { component: 'apiserver', provider: 'kubernetes' },
       },
       spec: {
-        clusterIP: '10.96.0.1',
         ports: [{ name: 'https', port: 443, protocol: 'TCP', targetPort: 6443 }],
       },
     },
@@ -146,7 +146,10 @@ export function founding(turn: ServerTurn): ApiRequest | null {
       },
       method: 'POST',
       path: pathOf(kind, { namespace: metadata.namespace }),
-      body: object,
+      body:
+        resource === 'services' && 'spec' in object
+          ? { ...object, spec: { ...object.spec, clusterIP: addressAt(state.options.services, 1) } }
+          : object,
     };
   }
   return null;

@@ -8,12 +8,13 @@ import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { Kind } from '../kinds/kind';
 import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
+import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
 import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
 import { fieldsOf, filterOf, openWatcher } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
-import { wantsTable } from './table';
+import { formOf } from './table';
 
 /** Gets, lists and watches: the newest by way of etcd, or whatever the cache holds for who is content with that. */
 
@@ -262,10 +263,18 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     kind,
     info,
     from: startsWhole ? 0 : asked,
+    ...(turn.state.options.audit !== null && { audited: flight }),
     wantsBookmarks: allowWatchBookmarks === 'true',
-    asTable: wantsTable(request.headers?.accept),
+    form: formOf(request.headers?.accept),
   };
-  const head: ApiResponse = { type: 'ApiResponse', id: request.id, code: 200, body: null };
+  const head: ApiResponse = {
+    type: 'ApiResponse',
+    id: request.id,
+    code: 200,
+    body: null,
+    ...(flight.headers && { headers: flight.headers }),
+  };
+  record(turn, flight, 'ResponseStarted', { code: 200, body: '' });
   turn.effects.push({ kind: 'send', to: request.client, body: head });
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
