@@ -191,7 +191,6 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { code, body, headers } = presented(turn, flight, answer);
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
-  const why = code >= 400 ? { stage, message: (body as Status).message ?? '' } : {};
   listener?.(flight, answer);
   const why =
     code >= 400
