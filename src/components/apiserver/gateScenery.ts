@@ -4,12 +4,12 @@ import type { KubeObject, Pod } from '../../kube/types';
 import type { ClusterWorld, Moment } from '../contract';
 import type { KubectlState } from '../kubectl/types';
 import { lastNoted } from '../noted';
-import { fieldsOf } from './flags';
+import { FLAG_NAMES, fieldsOf } from './flags';
 import { type Passage, passageOf, serverIn } from './passages';
 import { roleOf } from './sim/access/roleRules';
 import { infoOf } from './sim/requestInfo';
 import type { ApiServerState } from './types';
-import { FLAG_NAMES, type Flags } from './verbs';
+import type { Flags } from './verbs';
 
 /** What the five stations are drawn from: a server, the request that was last sent by hand, and what judges it. */
 export interface GateView {
