@@ -62,12 +62,12 @@ export function plain(text: string): string {
 }
 
 /** How a command's lines are compared. */
-export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'drain';
+export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered';
 
 export function mannerOf(run: string, isWatch: boolean): Manner {
   if (isWatch) return 'watch';
   if (run.includes('rollout status')) return 'rollout';
-  if (run.includes(' drain ')) return 'drain';
+  if (/ drain | describe limitrange/.test(run)) return 'unordered';
   return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
 }
 
@@ -90,8 +90,8 @@ function told(text: string, manner: Manner): string {
             .split('\n'),
         ),
       ].join('\n');
-    // Pods are evicted side by side, and on which of several nodes one stands is drawn.
-    case 'drain':
+    // Pods are evicted side by side, and on which of several nodes one stands is drawn. Limits come out of a Go map.
+    case 'unordered':
       return plain(text).split('\n').sort().join('\n');
     case 'events':
       return eventsSorted(plain(text));
