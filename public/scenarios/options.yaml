@@ -230,9 +230,11 @@ closing:
     en: Options are checked at the start. With one unknown name the server does not start at all, and nobody gets an answer until it is taken out.
     ko: 옵션은 시작할 때 검사해요. 모르는 이름이 하나라도 있으면 서버가 아예 뜨지 않고, 그 이름을 뺄 때까지 아무도 답을 받지 못해요.
   deeds:
-    - label: { en: Enable “Magic”, ko: “Magic” 켜기 }
+    - label: { en: Enable Magic, ko: Magic 켜기 }
+      at: 26s
       actions:
         - { do: flags, set: { enable-admission-plugins: "NodeRestriction,Magic" } }
     - label: { en: Take it out again, ko: 다시 빼기 }
+      at: 30s
       actions:
         - { do: flags, set: { enable-admission-plugins: NodeRestriction } }

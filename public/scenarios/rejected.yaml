@@ -14,6 +14,7 @@ metadata:
   minutes: 4
 seed: 42
 until: 60s
+rate: 0.1
 panels: [pipeline]
 cluster:
   etcd: { members: 1 }
@@ -258,11 +259,14 @@ closing:
     ko: 찾아보기 전에 권한부터 봐요. 그래서 Bob은 시크릿이 있든 없든 Forbidden을 들어요. NotFound는 읽을 권한이 있어야 들을 수 있어요.
   deeds:
     - label: { en: "Bob: a missing one", ko: "Bob: 없는 것" }
+      at: 17s
       actions:
         - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/ghost }
     - label: { en: "Bob: a real one", ko: "Bob: 있는 것" }
+      at: 17s
       actions:
         - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/db }
     - label: { en: "You: a missing one", ko: "나: 없는 것" }
+      at: 17s
       actions:
         - { do: request, path: /api/v1/namespaces/team/secrets/ghost }

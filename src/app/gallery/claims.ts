@@ -110,10 +110,7 @@ const apiserver: readonly Claim[] = [
       en: 'Its options cover admission, addresses, privileged containers, the number of apiservers, CORS, certificates and a token file.',
       ko: '옵션으로 승인 제어, 접근 주소, privileged 허용, apiserver 개수, CORS 허용 목록, TLS 인증서 경로, 토큰 인증 파일 등을 다룬다.',
     },
-    margin: {
-      en: 'They are inputs, not print-outs; the count is used by an old endpoint reconciler only.',
-      ko: '출력이 아니라 입력이에요. 개수 옵션은 옛 엔드포인트 조정 방식에서만 써요.',
-    },
+    margin: null,
   },
 ];
 

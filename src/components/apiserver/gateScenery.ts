@@ -3,13 +3,13 @@ import type { RoleBinding } from '../../kube/rbac';
 import type { KubeObject, Pod } from '../../kube/types';
 import type { ClusterWorld, Moment } from '../contract';
 import type { KubectlState } from '../kubectl/types';
-import { lastNoted } from '../noted';
-import { FLAG_NAMES, fieldsOf } from './flags';
+import { lastNoted, runIndex } from '../noted';
+import { fieldsOf } from './flags';
 import { type Passage, passageOf, serverIn } from './passages';
 import { roleOf } from './sim/access/roleRules';
 import { infoOf } from './sim/requestInfo';
 import type { ApiServerState } from './types';
-import type { Flags } from './verbs';
+import { type Flags } from './commandLine';
 
 /** What the five stations are drawn from: a server, the request that was last sent by hand, and what judges it. */
 export interface GateView {
@@ -22,7 +22,7 @@ export interface GateView {
   /** How many servers run. */
   readonly running: number;
   readonly flags: Flags;
-  /** Flags that were changed since that request. */
+  /** Flags that were changed last, until a request is sent. */
   readonly turned: readonly string[];
   /** The file as it lies on the disk, read or not. */
   readonly tokens: readonly { readonly token: string; readonly user: string }[];
@@ -67,6 +67,13 @@ function lastSent({ history, step }: Moment): Sent | null {
   return sent;
 }
 
+const restartsOf = runIndex(
+  () => [] as { id: number; to: string; names: string[] }[],
+  (all, { id, to, body }) => {
+    if (body.type === 'FLAGS' && 'set' in body) all.push({ id, to, names: Object.keys(body.set ?? {}) });
+  },
+);
+
 export function gateOf(moment: Moment): GateView | null {
   const servers = serversIn(moment.world);
   const [server] = servers;
@@ -77,6 +84,7 @@ export function gateOf(moment: Moment): GateView | null {
   const then = serverIn(sent?.world ?? moment.world, id);
   const request =
     then.starts === server.starts && then.status === status ? sent?.request : undefined;
+  const restart = restartsOf(moment.history).findLast((one) => one.id < moment.step && one.to === id);
   const namespace = request === undefined ? '' : infoOf(request).namespace;
   const within = <T extends KubeObject>(resource: string) =>
     cachedUnder<T>(server, `${resource}/${namespace}`);
@@ -88,7 +96,7 @@ export function gateOf(moment: Moment): GateView | null {
     failure: failure?.why ?? '',
     running: servers.filter((one) => one.status === 'running').length,
     flags: machine.flags,
-    turned: FLAG_NAMES.filter((name) => machine.flags[name] !== then.machine.flags[name]),
+    turned: request === undefined ? (restart?.names ?? []) : [],
     tokens: tokensOf(server),
     passage: request === undefined ? null : passageOf(moment, request),
     isYours: sent?.isYours ?? false,

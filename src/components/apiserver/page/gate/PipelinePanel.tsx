@@ -35,7 +35,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
   if (answer === undefined) return <div data-busy />;
   const { passage, variant, options, requests } = answer;
   const marked = mark?.request === passage?.id ? mark : null;
-  const told = (marked?.isSecond === true ? variant : null) ?? passage;
+  const told = (marked?.isSecond === false ? null : variant) ?? passage;
   const stage = marked?.stage ?? (told && tellingStage(told));
   const track = (one: Passage) => (
     <Track
@@ -182,10 +182,11 @@ function Why(props: { passage: Passage; stage: Step | null; option: string; word
       </p>
       {step.facts.length > 0 && <pre lang="en">{step.facts.join('\n')}</pre>}
       {step.changes.map(({ by, lines }) => (
-        <div key={by + lines.join()} className="pipeline-change" lang="en">
-          <b>{by}</b>
+        // Defaults are many, and always the same.
+<details open={by !== 'defaults'} key={by + lines.join()} className="pipeline-change" lang="en">
+          <summary>{by}</summary>
           <pre>{lines.join('\n')}</pre>
-        </div>
+        </details>
       ))}
       {passage.answer !== null && passage.answer.verbatim !== '' && (
         <details>

@@ -81,8 +81,8 @@ function planOf({ room, ever }: GateInput) {
   const hasSwitches = ever.has('switches');
   const isUpright = isNarrow && !hasSwitches;
   const type = isLarge
-    ? { name: 20, small: 14, verdict: 28, said: 17 }
-    : { name: 14, small: 12, verdict: isNarrow ? 17 : 20, said: isNarrow ? 12 : 14 };
+    ? { name: 20, small: 14, note: 17, verdict: 28, said: 17 }
+    : { name: 14, small: 12, note: 12, verdict: isNarrow ? 17 : 20, said: isNarrow ? 12 : 14 };
   const radius = isLarge ? 20 : isNarrow ? 11 : 14;
   const card = isLarge ? 200 : 168;
   const x = room.x + (isNarrow ? 0 : card + (isLarge ? 40 : 24));
@@ -90,12 +90,12 @@ function planOf({ room, ever }: GateInput) {
   const columns = width >= 730 ? 3 : 2;
   const row = isNarrow ? 29 : 46;
   const board = hasSwitches ? Math.ceil(SWITCHES.length / columns) * row + (isNarrow ? 2 : 10) : 0;
-  const way = isNarrow ? (isUpright ? 180 : 62) : hasSwitches ? 112 : 216;
+  const way = isNarrow ? (isUpright ? 172 : 62) : hasSwitches ? 112 : 216;
   const [head, foot] = isNarrow ? [80, 78] : [36, 112];
   const top = room.y + Math.max(4, (room.height - head - board - way - foot) / 2);
   const server = { x, y: top + head, width, height: board + way };
   const rail = server.y + board + (isNarrow ? 46 : hasSwitches ? 72 : 112);
-  const pitch = isUpright ? 34 : (width - (isNarrow ? 20 : 32)) / STATIONS.length;
+  const pitch = isUpright ? 32 : (width - (isNarrow ? 20 : 32)) / STATIONS.length;
   const half = width / 2 - 4;
   const sender = isNarrow
     ? { x, y: top, width: ever.has('file') ? half : width, height: 58 }
@@ -203,7 +203,7 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
       ),
     ];
   else if (plan.isNarrow) {
-    const lines = widthOf(title, 12) > pitch - 4 ? title.split(' ') : [title];
+    const lines = widthOf(title, 12) > pitch - 4 ? title.split(/ (?=\S+$)/) : [title];
     words = rowsOf(lines, { ...middle, y: y - 3 - lines.length * 13 }, 12, 'name', 13);
   } else if (plan.hasSwitches)
     words = rowsOf([title], { ...middle, y: y - radius - 14 }, type.name, 'name');
@@ -211,7 +211,7 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
     words = [
       ...rowsOf([title], { ...middle, y: y - radius - 40 }, type.name, 'name'),
       ...rowsOf([term], { ...middle, y: y - radius - 18 }, type.small, 'detail'),
-      ...rowsOf(notes, { ...middle, y: y + radius + 30 }, type.small, 'detail'),
+      ...rowsOf(notes, { ...middle, y: y + radius + 30 }, type.note, 'detail'),
     ];
   const why = fate === 'ahead' ? [] : (step?.facts.slice(0, 1) ?? []);
   return {
@@ -241,6 +241,7 @@ function signOf(fate: Fate, { x, y }: Point, r: number): string {
 function notesAt({ gate, show, texts }: GateInput, station: Station): readonly string[] {
   const { rights, quota, pods } = gate;
   if (station === 'authorization' && show.has('rights')) return rights.slice(0, 2);
+  if (gate.passage?.wish.startsWith('create pods') === false) return [];
   if (station === 'admission' && show.has('quota') && quota !== null)
     return [texts.quota(pods.length, quota)];
   if (station === 'storage' && show.has('names') && pods.length > 0)
@@ -437,6 +438,6 @@ function clipped(text: string, most: number): string {
 
 /** Four lines at most: the panel has all of it. */
 function wrapped(text: string, most: number): string[] {
-  const lines = text.match(new RegExp(`\\S.{0,${most - 1}}(?=\\s|$)|\\S{${most}}`, 'g')) ?? [];
+  const lines = text.match(new RegExp(`\\S.{0,${most - 1}}(?:(?=\\s|$)|(?<=\\]\\.))|\\S{${most}}`, 'g')) ?? [];
   return lines.length > 4 ? [...lines.slice(0, 3), clipped(lines.slice(3).join(' '), most)] : lines;
 }
