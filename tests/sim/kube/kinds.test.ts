@@ -251,7 +251,7 @@ describe('a CustomResourceDefinition', () => {
   test('goes after its objects, and takes no new ones meanwhile', () => {
     const cluster = defining();
     cluster.create(TABS, TAB);
-    cluster.create(TABS, { ...TAB, metadata: { name: 'held', finalizers: ['a.io/b'] } });
+    cluster.create(TABS, { ...TAB, metadata: { name: 'held', finalizers: ['plain'] } });
     cluster.ask('DELETE', ONE);
     cluster.for(1);
     expect(cluster.stored('/registry/kinds.')).toHaveLength(1);

@@ -3,7 +3,7 @@ import type { Condition, KubeObject } from '../../../kube/types';
 import { type Causes, each, FINE, invalidValue, oneOf, required, unchanged, when } from './causes';
 import { AGE, type Column, CREATED_AT, NAME } from './columns';
 import { hasOtherSpec, type Kind, kind, type ScalePaths, typedKind } from './kind';
-import { serviceName, subdomain } from './metadataRules';
+import { finalizerWarnings, serviceName, subdomain } from './metadataRules';
 import { completed } from './podDefaults';
 import { type Schema, schemaCauses, valueCauses, withDefaults } from './schemaRules';
 
@@ -357,6 +357,7 @@ function customKind({ metadata, spec, status }: Definition, version: Version): K
       ? (version.deprecationWarning ?? `${apiVersion} ${name} is deprecated`)
       : '',
     defaulted: inVersion(`${group}/${versions.find(({ storage }) => storage)?.name}`),
+    warned: finalizerWarnings,
     shown: inVersion(apiVersion),
     ...(!subresources.status && { created: (object) => object, updated: (object) => object }),
     renewed: (object, before) => !isSameJson(content(object), content(before)),

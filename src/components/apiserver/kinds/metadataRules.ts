@@ -181,6 +181,7 @@ export function metadataCauses(
   { metadata }: KubeObject,
   before: KubeObject | null,
   rule: NameRule,
+  isCustom = false,
 ): Causes {
   const old = before?.metadata;
   const causes = old === undefined ? nameCauses(metadata, rule) : changeCauses(metadata, old);
@@ -192,7 +193,9 @@ export function metadataCauses(
       ? FINE
       : annotationCauses('metadata.annotations', annotations)),
     ...ownerCauses(ownerReferences),
-    ...(old !== undefined && finalizers === old.finalizers ? FINE : finalizerCauses(finalizers)),
+    ...(old !== undefined && finalizers === old.finalizers
+      ? FINE
+      : finalizerCauses(isCustom, finalizers)),
   ];
 }
 
@@ -237,11 +240,24 @@ function ownerCauses(owners: readonly OwnerReference[] = []): Causes {
 /** Finalizers that belong to nobody's domain (pkg/apis/core/helper, standardFinalizers). */
 const STANDARD = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
 
-function finalizerCauses(finalizers: readonly string[] = []): Causes {
+/** What is refused of built-in kinds, custom ones are warned of. */
+export function finalizerWarnings({ metadata }: KubeObject, before: KubeObject | null): string[] {
+  return (metadata.finalizers ?? [])
+    .filter(
+      (one) =>
+        !one.includes('/') && !STANDARD.has(one) && !before?.metadata.finalizers?.includes(one),
+    )
+    .map(
+      (one) =>
+        `metadata.finalizers: "${one}": prefer a domain-qualified finalizer name ${one.includes('.') ? 'including a path (/) ' : ''}to avoid accidental conflicts with other finalizer writers`,
+    );
+}
+
+function finalizerCauses(isCustom: boolean, finalizers: readonly string[] = []): Causes {
   return finalizers.flatMap((one, i) => {
     const field = `metadata.finalizers[${i}]`;
     const wrong = judged(field, one, qualifiedName);
-    if (wrong.length > 0 || one.includes('/') || STANDARD.has(one)) return wrong;
+    if (isCustom || wrong.length > 0 || one.includes('/') || STANDARD.has(one)) return wrong;
     const why = 'name is neither a standard finalizer name nor is it fully qualified';
     return [invalidValue(field, one, why)];
   });

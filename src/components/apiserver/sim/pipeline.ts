@@ -28,7 +28,6 @@ import { nextStage, type StageEvent } from './requestChart';
 import { infoOf } from './requestInfo';
 import {
   badRequest,
-  forbidden,
   NO_METHOD,
   NO_RESOURCE,
   qualified,
@@ -347,10 +346,6 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
       ? verb !== 'create'
       : isCreated === (verb === 'create') && verb !== 'delete';
   if (!isKnown) return refuse(NO_METHOD);
-  if (verb === 'create' && kind.custom?.isEnding)
-    return refuse(
-      forbidden(kind, name, 'create not allowed while custom resource definition is terminating'),
-    );
   const warnings = kind.deprecation ? [...flight.warnings, kind.deprecation] : flight.warnings;
   return { event: 'PASSED', flight: { ...flight, kind, warnings } };
 }

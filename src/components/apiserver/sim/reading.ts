@@ -61,6 +61,7 @@ const EMPTY = { metadata: { name: '' }, spec: {}, status: {} } as unknown as Kub
 
 /** Kinds with fields of their own say it shorter (pkg/apis/core/v1/conversion.go). */
 function fieldError(kind: Kind, field: string): string {
+  if (kind.type === 'Job') return `field label "${field}" not supported for Job`;
   return kind.custom || Object.keys(kind.fields(EMPTY)).length > 0
     ? `field label not supported: ${field}`
     : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;

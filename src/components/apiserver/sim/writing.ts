@@ -27,6 +27,7 @@ import {
   badRequest,
   conflict,
   DONE,
+  forbidden,
   invalid,
   MODIFIED,
   notFound,
@@ -492,8 +493,21 @@ export function validate(turn: ServerTurn, flight: InFlight): Verdict {
   const kind = found as Kind; // routing has found it
   if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
     return PASSED;
+  if (existing === null && kind.custom?.isEnding)
+    return refuse(
+      forbidden(
+        kind,
+        object.metadata.name,
+        'create not allowed while custom resource definition is terminating',
+      ),
+    );
   const causes: Causes = [
-    ...metadataCauses(object, existing, kind.name),
+    ...metadataCauses(
+      object,
+      existing,
+      kind.name,
+      kind.custom !== null || kind.type === 'CustomResourceDefinition',
+    ),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
   ].filter(
     ({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)),
