@@ -331,6 +331,12 @@ describe('the whole simulation decides what was explained', () => {
     );
   });
 
+  test('in a namespace that enforces Pod Security', () => {
+    const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+    const strict = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default', labels } };
+    expectSame(dumpOf([strict, node('n1'), pod('web', '1')]), 'web');
+  });
+
   test('and gets no secret', () => {
     const containers = [
       { name: 'c', image: 'hush', args: ['hush'], env: [{ name: 'A', value: 'hush' }] },

@@ -104,6 +104,8 @@ export function scenarioOf(dump: Dump, picked: Pod, release: Release): Runnable 
     panels: ['scheduler'],
     cluster: {
       nodes: nodes.map((node) => machineOf(node, names.get(node.metadata.name))),
+      // Namespaces keep their labels, but pods come without their security contexts.
+      apiserver: { flags: { 'disable-admission-plugins': 'PodSecurity' } },
       scheduler: { profiles: [...profiles.values()] },
     },
     objects,
