@@ -212,22 +212,7 @@ const GAPS: readonly Gap[] = [
       `실제 API 서버는 "${level}" 기준으로 검사해요`,
     ],
   },
-  {
-    at: /^Service\.spec\.selector\./,
-    en: noEndpoints,
-    ko: () => [
-      'EndpointSlice는 아직 모델에 없어서 셀렉터가 맞아도 Service에 엔드포인트가 없어요',
-      '셀렉터는 kubectl get pods -l로 확인하세요',
-    ],
-  },
 ];
-
-export function noEndpoints(): readonly [string, string] {
-  return [
-    'EndpointSlices are not modelled yet, so a Service has no endpoints even if its selector is right',
-    'try the selector with kubectl get pods -l',
-  ];
-}
 
 /** The images of everybody's examples, with a tag that looks like one of theirs: a warning would be noise. */
 const ORDINARY =

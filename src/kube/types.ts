@@ -167,6 +167,8 @@ export interface PodSpec {
   readonly schedulingGates?: readonly { readonly name: string }[];
   readonly readinessGates?: readonly { readonly conditionType: string }[];
   readonly hostNetwork?: boolean;
+  readonly hostname?: string;
+  readonly subdomain?: string;
   readonly volumes?: readonly Readonly<Record<string, unknown>>[];
 }
 export interface Affinity {
@@ -371,6 +373,8 @@ export interface Service extends KubeObject {
     readonly clusterIP?: string;
     readonly externalIPs?: readonly string[];
     readonly externalName?: string;
+    readonly publishNotReadyAddresses?: boolean;
+    readonly trafficDistribution?: string;
     readonly selector?: Labels;
     readonly ports?: readonly {
       readonly name?: string;

@@ -201,7 +201,6 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
     writeFileSync(join(folder, 'job.json'), JSON.stringify(job));
     for (const [command, words] of [
       ['run x --image ngnix', /^Warning: Orrery: .*"ngnix" is taken to exist/],
-      ['describe service kubernetes', /^Warning: Orrery: EndpointSlices/],
       ['logs x', /Orrery: the resource "pods.log" is not modelled yet/],
       ['create secret generic s', /Orrery: the resource "secrets" is not modelled yet/],
       ['apply -f job.json', /not modelled yet.*no matches for kind "Job"/s],

@@ -2,7 +2,7 @@ import { KINDS } from '../../components/apiserver/kinds';
 import { infoOf } from '../../components/apiserver/sim/requestInfo';
 import type { RequestInfo } from '../../components/apiserver/types';
 import type { KubeSpec } from '../../components/spec';
-import { noEndpoints, unmodelledOf } from '../../components/unmodelled';
+import { unmodelledOf } from '../../components/unmodelled';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import type { KubeObject, Status } from '../../kube/types';
 
@@ -83,6 +83,5 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
     reason,
     code,
   };
-  const refused = { ...answer, code, body };
-  return resource.startsWith('endpoint') ? warning(refused, noEndpoints().join('; ')) : refused;
+  return { ...answer, code, body };
 }

@@ -46,6 +46,7 @@ const OF_CLUSTER: Readonly<Record<string, Cache>> = {
 /** Owners that can be asked for, by their kinds. */
 const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
+  Service: 'services',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
   PodDisruptionBudget: 'poddisruptionbudgets',

@@ -15,6 +15,8 @@ import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
+import { endpointSliceController } from './endpoints/slices';
+import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector } from './garbagecollector';
 import { namespaceController } from './namespace';
@@ -50,6 +52,8 @@ const CONTROLLERS: readonly Controller[] = [
   podGarbageCollector,
   namespaceController,
   disruptionController,
+  endpointsController,
+  endpointSliceController,
   volumeBinder,
   claimProtection,
   volumeProtection,

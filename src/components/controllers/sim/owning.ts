@@ -2,6 +2,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
+import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
 import { selects } from '../../../kube/labelSelectors';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
@@ -15,6 +16,7 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  Service,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
 import { ask, fail, type Job, type Sync } from './syncing';
@@ -27,6 +29,9 @@ interface Kinds {
   readonly replicasets: ReplicaSet;
   readonly deployments: Deployment;
   readonly nodes: Node;
+  readonly services: Service;
+  readonly endpoints: Endpoints;
+  readonly endpointslices: EndpointSlice;
   readonly leases: Lease;
   readonly namespaces: Namespace;
   readonly poddisruptionbudgets: PodDisruptionBudget;
@@ -42,6 +47,9 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
+  services: { apiVersion: 'v1', resource: 'services' },
+  endpoints: { apiVersion: 'v1', resource: 'endpoints' },
+  endpointslices: { apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices' },
   leases: {
     apiVersion: 'coordination.k8s.io/v1',
     resource: 'leases',

@@ -25,6 +25,8 @@ import {
   shrinkOld,
   sizeOfNew,
 } from '../../../../src/components/controllers/sim/deployment/rollout';
+import { isListed } from '../../../../src/components/controllers/sim/endpoints/backing';
+import { packed } from '../../../../src/components/controllers/sim/endpoints/slices';
 import { withTroubles } from '../../../../src/components/controllers/sim/namespace';
 import {
   evictionRate,
@@ -205,6 +207,20 @@ function run<T>(sync: Sync<T>, onBatch: (size: number) => void): T {
 }
 
 export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
+  shouldPodBeInEndpoints: ({ pod, includeTerminating }) =>
+    isListed({ metadata: {}, ...(pod as object) } as Pod, includeTerminating),
+  packSlices: ({ max, existing, newEndpoints }) => {
+    const some = (length: number, net: number) =>
+      Array.from({ length }, (_, i) => ({ addresses: [`${net}.${i}`] }));
+    const old = (existing as number[]).map(some);
+    const slices = old.map((endpoints) => ({ endpoints, isChanged: false }));
+    const all = packed(slices, [...old.flat(), ...some(newEndpoints, old.length)], max);
+    return {
+      sizes: all.map(({ endpoints }) => endpoints.length).sort((a, b) => b - a),
+      created: all.length - old.length,
+      updated: all.slice(0, old.length).filter(({ isChanged }) => isChanged).length,
+    };
+  },
   rateLimiter: ({ limiter, ops }) => {
     let queue = workQueue(limiterOf(limiter));
     return (ops as string[]).map((op) => {

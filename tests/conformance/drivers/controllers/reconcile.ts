@@ -66,6 +66,8 @@ interface ExpectedEvent {
 /** Controllers by their names in the vectors, with those that have to run beside them while they settle. */
 export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   deployment: ['deployment-controller', 'replicaset-controller'],
+  endpoints: ['endpoints-controller'],
+  endpointslice: ['endpointslice-controller'],
   garbagecollector: ['garbage-collector-controller'],
   namespace: ['namespace-controller'],
   // They were one until 1.29, and cases ask what becomes of the pods.

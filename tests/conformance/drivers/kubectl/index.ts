@@ -14,7 +14,6 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
   CronJob: 'cronjobs?|cj',
   CustomResourceDefinition: 'crds?|customresourcedefinitions?',
   DaemonSet: 'ds|daemonsets?',
-  EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
@@ -30,7 +29,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
   authorization: /--as[= ]|kubectl auth |--token=/,
   'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
-  EndpointSlice: /^Endpoints: /m,
   'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) /,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,

@@ -1,0 +1,159 @@
+import { canonicalJson, isSameJson } from '../../../../kernel/json';
+import { SortedMap } from '../../../../kernel/sortedMap';
+import { keyOf, pathOf } from '../../../../kube/api';
+import type { Change } from '../../../../kube/client/informer';
+import type { EndpointPort, Endpoints } from '../../../../kube/endpoints';
+import { isSince } from '../../../../kube/release';
+import type { Pod, Service } from '../../../../kube/types';
+import { getting, known, RESOURCES, updating } from '../owning';
+import { isReady } from '../pods';
+import { ask, controller, fail, isTerminating, type Job, must, type Sync } from '../syncing';
+import { addressOf, choosesPods, chosenBy, hearPod, hearService, isListed, labelsFrom, portsOf, TRIGGER_TIME, type Triggers, triggered, whereabouts } from './backing';
+
+interface Memory extends Triggers {
+  /** Versions that it has written over: a cache that still has one is behind. */
+  readonly replaced: SortedMap<string>;
+}
+
+const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
+const SIGNATURE = 'endpoint-controller';
+
+/** Keeps one Endpoints object for each Service, under its name (pkg/controller/endpoint). */
+export const endpointsController = controller<Memory>({
+  name: 'endpoints-controller',
+  signs: SIGNATURE,
+  workers: 5,
+  retries: 15,
+  memory: { triggers: SortedMap.of(), replaced: SortedMap.of() },
+  hears: {
+    services: hearService,
+    pods: hearPod,
+    endpoints: ({ type, object }: Change, desk) => {
+      const key = keyOf(object);
+      // Its Service may have gone while nobody led (checkLeftoverEndpoints).
+      const isLeft =
+        object.metadata.labels?.[MANAGED_BY] === SIGNATURE &&
+        known(desk.caches, 'services', key) === null;
+      if (type === 'deleted' || isLeft) desk.queue(key);
+    },
+  },
+  sync,
+});
+
+/** Addresses in one object (maxCapacity). */
+const CAPACITY = 1000;
+const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
+
+function* sync(job: Job<Memory>): Sync {
+  const { key, caches } = job;
+  const service = known(caches, 'services', key);
+  if (service === null) {
+    const answer = yield* ask({ ...getting('endpoints', key), method: 'DELETE' });
+    if (answer.code !== 404) yield* must(answer);
+    return job.remember(({ triggers, replaced }) => ({
+      triggers: triggers.without(key),
+      replaced: replaced.without(key),
+    }));
+  }
+  if (!choosesPods(service)) return;
+  const before = known(caches, 'endpoints', key);
+  const version = before?.metadata.resourceVersion ?? '';
+  if (job.memory.replaced.get(key) === version)
+    yield* fail(
+      `endpoints informer cache is out of date, resource version ${version} already processed for endpoints ${key}`,
+    );
+  const next = wanted(job, service, before);
+  const counting = ({ subsets = [], metadata: { labels = {}, annotations } }: Endpoints) => [
+    subsets,
+    labels,
+    annotations?.[OVER_CAPACITY],
+  ];
+  if (before !== null && isSameJson(counting(before), counting(next))) return;
+  const path = pathOf(RESOURCES.endpoints, { namespace: service.metadata.namespace });
+  const { error, body } = yield* ask(
+    before === null ? { method: 'POST', path, body: next } : updating('endpoints', next),
+  );
+  if (isTerminating(body)) return;
+  if (error !== '') {
+    const [reason, words] =
+      before === null
+        ? ['FailedToCreateEndpoint', 'create endpoint for service']
+        : ['FailedToUpdateEndpoint', 'update endpoint'];
+    job.report(next, 'Warning', reason, `Failed to ${words} ${key}: ${error}`);
+    yield* fail(error);
+  }
+  if (before !== null && (body as Endpoints).metadata.resourceVersion !== version)
+    job.remember((memory) => ({ ...memory, replaced: memory.replaced.with(key, version) }));
+}
+
+function wanted(job: Job<Memory>, service: Service, before: Endpoints | null): Endpoints {
+  const { name, namespace } = service.metadata;
+  const pods = chosenBy(job, service);
+  const all = subsetsOf(service, pods);
+  const isOver = total(all, 'addresses') + total(all, 'notReadyAddresses') > CAPACITY;
+  const { [TRIGGER_TIME]: _, [OVER_CAPACITY]: __, ...kept } = before?.metadata.annotations ?? {};
+  return {
+    apiVersion: 'v1',
+    kind: 'Endpoints',
+    metadata: {
+      ...before?.metadata,
+      name,
+      namespace,
+      labels: {
+        ...labelsFrom(service),
+        ...(isSince(job.release, 33) && { [MANAGED_BY]: SIGNATURE }),
+      },
+      annotations: {
+        ...kept,
+        ...triggered(job, service, pods),
+        ...(isOver && { [OVER_CAPACITY]: 'truncated' }),
+      },
+    } as Endpoints['metadata'], // the server fills in the rest
+    subsets: (isOver ? truncated(all) : all).map((subset) =>
+      Object.fromEntries(Object.entries(subset).filter(([, list]) => list.length > 0)),
+    ),
+  };
+}
+
+type Side = 'addresses' | 'notReadyAddresses';
+type Subset = Record<Side, { readonly ip: string }[]> & { readonly ports: EndpointPort[] };
+
+/** Ports that the same pods offer stand together (RepackSubsets). */
+function subsetsOf(service: Service, pods: readonly Pod[]): Subset[] {
+  const { publishNotReadyAddresses: takesAll = false, ports = [] } = service.spec;
+  const byPort = new Map<string, Subset>();
+  for (const pod of pods.toSorted((a, b) => (addressOf(a) < addressOf(b) ? -1 : 1))) {
+    if (!isListed(pod, takesAll)) continue;
+    const address = { ip: addressOf(pod), ...whereabouts(pod, service) };
+    // Only a headless Service can be without ports.
+    for (const own of ports.length === 0 ? [[]] : portsOf(pod, service).map((one) => [one])) {
+      const key = canonicalJson(own);
+      const subset = byPort.get(key) ?? { addresses: [], notReadyAddresses: [], ports: own };
+      subset[takesAll || isReady(pod) ? 'addresses' : 'notReadyAddresses'].push(address);
+      byPort.set(key, subset);
+    }
+  }
+  const byPods = new Map<string, Subset>();
+  for (const { ports: own, ...sides } of byPort.values()) {
+    const key = JSON.stringify(sides);
+    byPods.set(key, { ...sides, ports: [...(byPods.get(key)?.ports ?? []), ...own] });
+  }
+  return [...byPods.values()];
+}
+
+function total(subsets: readonly Subset[], side: Side): number {
+  return subsets.reduce((sum, subset) => sum + subset[side].length, 0);
+}
+
+/** Those that are not ready go first, and each subset keeps its share (truncateEndpoints). */
+function truncated(subsets: readonly Subset[]): Subset[] {
+  const ready = total(subsets, 'addresses');
+  const side = ready > CAPACITY ? 'addresses' : 'notReadyAddresses';
+  const room = ready > CAPACITY ? CAPACITY : CAPACITY - ready;
+  let left = room;
+  return subsets.map((subset) => {
+    const share = Math.min(left, Math.ceil((subset[side].length / total(subsets, side)) * room));
+    left -= share;
+    return { ...subset, notReadyAddresses: [], [side]: subset[side].slice(0, share) };
+  });
+}
