@@ -1,7 +1,9 @@
+import type { InferOutput } from 'valibot';
 import type { Micros } from '../../kernel/types';
 import type { Ask, Connection } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
 import type { Status } from '../../kube/types';
+import type { speaker } from './schema';
 
 /** kubectl in the hand of whoever runs the cluster: each command is a process of its own and a few requests. */
 
@@ -23,8 +25,12 @@ export type KubectlBody =
   | { readonly type: 'HANG_UP'; readonly request: string }
   | { readonly type: 'RUN'; readonly order: Order };
 
+/** Who speaks, where it is not the cluster's administrator. */
+export type Speaker = InferOutput<typeof speaker>;
+
 /** What stands behind `kubectl`. */
-export type Order =
+export type Order = Task & { readonly by?: Speaker };
+type Task =
   | {
       readonly verb: 'apply';
       readonly objects: readonly Manifest[];

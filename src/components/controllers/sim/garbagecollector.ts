@@ -11,6 +11,7 @@ import { ask, controller, type Desk, type Job, must, type Sync } from './syncing
  */
 export const garbageCollector = controller<Graph>({
   name: 'garbage-collector-controller',
+  account: 'generic-garbage-collector',
   workers: 20,
   retries: Number.POSITIVE_INFINITY,
   // Each deletion takes two requests (startGarbageCollectorController).
@@ -38,6 +39,7 @@ const ORPHAN = 'orphan';
 /** Owners that lie in no namespace. */
 const OF_CLUSTER: Readonly<Record<string, Cache>> = {
   Node: 'nodes',
+  ClusterRole: 'clusterroles',
   PersistentVolume: 'persistentvolumes',
   StorageClass: 'storageclasses',
   CSINode: 'csinodes',
@@ -47,6 +49,8 @@ const OF_CLUSTER: Readonly<Record<string, Cache>> = {
 const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
   Service: 'services',
+  ConfigMap: 'configmaps',
+  ServiceAccount: 'serviceaccounts',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
   PodDisruptionBudget: 'poddisruptionbudgets',
