@@ -33,3 +33,13 @@ export interface Endpoints extends KubeObject {
     readonly ports?: readonly EndpointPort[];
   }[];
 }
+
+/** The API server calls a pod, at the machine that it runs on; the answer brings all of it back. */
+export interface PodCall {
+  readonly type: 'PodCall' | 'PodReply';
+  /** The webhook or APIService. */
+  readonly name: string;
+  readonly ip: string;
+  /** Nobody listens there. */
+  readonly isRefused?: boolean;
+}
