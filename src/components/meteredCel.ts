@@ -99,7 +99,11 @@ export interface CelType {
 export interface Meaning {
   /** `usual` = as the library would. */
   check?(checker: Checker, scope: Scope, usual: () => CelType): CelType;
-  evaluate?(evaluator: Evaluator, scope: Scope, usual: (...operands: unknown[]) => unknown): unknown;
+  evaluate?(
+    evaluator: Evaluator,
+    scope: Scope,
+    usual: (...operands: unknown[]) => unknown,
+  ): unknown;
 }
 
 /** Gives a node another meaning before it is checked: what the library has built in cannot be registered anew. */

@@ -24,6 +24,41 @@ const TINY = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
 const GAPS: readonly Gap[] = [
   {
+    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
+    unless: (_, kube) =>
+      /"orrery\/(label|deny|warn|delay|silent)"/.test(JSON.stringify(kube?.objects)),
+    en: (name) => [
+      `No program really runs, so ready pods of "${name}" allow everything`,
+      'unless their Service has the annotation orrery/deny, orrery/label or orrery/silent',
+    ],
+    ko: (name) => [
+      `프로그램을 실제로 실행하지 않아서 "${name}"의 준비된 파드는 모든 요청을 허용해요`,
+      '다르게 하려면 Service에 orrery/deny, orrery/label, orrery/silent 어노테이션을 붙이세요',
+    ],
+  },
+  {
+    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.url$/,
+    en: (url) => [
+      `There is nothing outside the cluster, so each call of ${url} fails`,
+      'name a Service instead',
+    ],
+    ko: (url) => [
+      `클러스터 바깥은 모델에 없어서 ${url} 호출은 늘 실패해요`,
+      '대신 Service를 지정하세요',
+    ],
+  },
+  {
+    at: /^APIService\.spec\.service\.name$/,
+    en: (name) => [
+      `No program really runs, so "${name}" serves no resources`,
+      'only whether it is available is modelled',
+    ],
+    ko: (name) => [
+      `프로그램을 실제로 실행하지 않아서 "${name}"에는 리소스가 없어요`,
+      '사용 가능한지만 모델에 있어요',
+    ],
+  },
+  {
     at: /^StorageClass\.provisioner$/,
     unless: (name) => name === 'kubernetes.io/no-provisioner',
     en: (name) => [

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import type { Parts, Watched } from '../../src/components/contract';
 import { COMPONENTS } from '../../src/components/list';
 import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
@@ -13,7 +14,7 @@ import type { RunInput, Scenario } from '../../src/scenario/types';
 const fetched = await Promise.all(
   COMPONENTS.map(async ({ isIn, part }) => ({ isIn, part: await part() })),
 );
-await fetchCel();
+await Promise.all([fetchCel(), fetchAdmissionCel()]);
 
 export function partsFor(cluster: ClusterSpec): Parts {
   const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

@@ -3,6 +3,7 @@ import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
 import { memberId } from '../etcd/members';
 import type { KubeSpec } from '../spec';
+import { fetchAdmissionCel } from './cel';
 import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
@@ -26,6 +27,10 @@ export const apiserver: SimPart = {
       }),
       starts: true,
     })),
+  // A request names the group in its path, a manifest in its version.
+  prepare: async (written) => {
+    if (JSON.stringify(written).includes('admissionregistration')) await fetchAdmissionCel();
+  },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
     yield* viewObjects(world);
@@ -38,7 +43,7 @@ export const apiserver: SimPart = {
 
 function stateOf(
   name: string,
-  { epoch, release, apiserver }: KubeSpec,
+  { epoch, release, apiserver, kubelets }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -61,6 +66,7 @@ function stateOf(
       sent: 0,
       calls: [],
     },
+    nodes: kubelets.map((one) => one.name),
     cache: NO_CACHE,
     inFlight: [],
     watchers: SortedMap.of(),

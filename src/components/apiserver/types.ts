@@ -47,6 +47,8 @@ export interface ApiServerState extends ProcessState {
   /** Its last words, and how often in a row it has not started; null = it has. */
   readonly failure: { readonly why: string; readonly times: number } | null;
   readonly etcd: EtcdConnection;
+  /** Machines that there really are: a Node may be written for one that is not. */
+  readonly nodes: readonly string[];
   readonly cache: WatchCache;
   /** In the order in which they came. */
   readonly inFlight: readonly InFlight[];

@@ -1,7 +1,14 @@
 import { nanosOf, quantityError } from '../../../kube/quantity';
 import { meteredEnvironment, Optional, spend } from '../../meteredCel';
-import { dnsLabel, labelValue, type NameRule, qualifiedName, serviceName, subdomain } from '../kinds/metadataRules';
 import { urlParts } from '../kinds/matchRules';
+import {
+  dnsLabel,
+  labelValue,
+  type NameRule,
+  qualifiedName,
+  serviceName,
+  subdomain,
+} from '../kinds/metadataRules';
 import { CelError, findAll } from './re2';
 
 /** What Kubernetes adds to CEL (apiserver pkg/cel/library, and the extensions of cel-go in pkg/cel/environment/base.go). */
@@ -28,11 +35,14 @@ export function isSame(a: unknown, b: unknown): boolean {
   if (isNumber(x) && isNumber(y)) return order(x, y) === 0n;
   if (x === y || typeof x !== 'object' || typeof y !== 'object' || !x || !y) return x === y;
   const [own, other] = [entriesOf(x), entriesOf(y)];
-  if ((own === null || other === null) && (x.constructor !== y.constructor || 'name' in x)) return false;
+  if ((own === null || other === null) && (x.constructor !== y.constructor || 'name' in x))
+    return false;
   const parts = own ?? Object.entries(x);
   const others = new Map(other ?? Object.entries(y));
   spend(parts.length + others.size);
-  return parts.length === others.size && parts.every(([key, part]) => isSame(part, others.get(key)));
+  return (
+    parts.length === others.size && parts.every(([key, part]) => isSame(part, others.get(key)))
+  );
 }
 
 function isNumber(value: unknown): value is number | bigint {
@@ -41,7 +51,8 @@ function isNumber(value: unknown): value is number | bigint {
 
 function order<T>(a: T, b: T): bigint {
   spend(1);
-  if (typeof a?.valueOf() === 'object' || typeof b?.valueOf() === 'object') raise('no such overload');
+  if (typeof a?.valueOf() === 'object' || typeof b?.valueOf() === 'object')
+    raise('no such overload');
   return a < b ? -1n : a > b ? 1n : 0n;
 }
 
@@ -67,7 +78,9 @@ function comparable<T>(type: string, compare: (a: T, b: T) => bigint): Functions
 /** Paid for before it is made. */
 function join(parts: List, between = ''): string {
   for (const part of parts)
-    spend(typeof part === 'string' ? 1 + (part.length + between.length) / 8 : raise('no such overload'));
+    spend(
+      typeof part === 'string' ? 1 + (part.length + between.length) / 8 : raise('no such overload'),
+    );
   return parts.join(between);
 }
 
@@ -110,7 +123,8 @@ const STRINGS: Functions = {
   'string.matches_(string): bool': matches,
   'string.find(string): string': (text, pattern) => findAll(text, pattern, 1)[0] ?? '',
   'string.findAll(string): list<string>': (text, pattern) => findAll(text, pattern, -1),
-  'string.findAll(string, int): list<string>': (text, pattern, n) => findAll(text, pattern, Number(n)),
+  'string.findAll(string, int): list<string>': (text, pattern, n) =>
+    findAll(text, pattern, Number(n)),
   'list.join_(): string': join,
   'list.join_(string): string': join,
   'string.replace(string, string): string': replace,
@@ -128,7 +142,8 @@ const extreme = (name: string, side: bigint) => (list: List) =>
 export const isIn = (list: List) => (one: unknown) => list.some((other) => isSame(one, other));
 
 const LISTS: Functions = {
-  'list.isSorted(): bool': (list: List) => list.every((one, i) => i === 0 || order(list[i - 1], one) <= 0n),
+  'list.isSorted(): bool': (list: List) =>
+    list.every((one, i) => i === 0 || order(list[i - 1], one) <= 0n),
   'list<A>.min(): A': extreme('min', -1n),
   'list<A>.max(): A': extreme('max', 1n),
   'list<A>.sum(): A': (list: readonly bigint[]) => {
@@ -140,7 +155,8 @@ const LISTS: Functions = {
   'list.lastIndexOf(dyn): int': (list: List, one) => BigInt(list.findLastIndex(isIn([one]))),
   'Library.contains(list, list): bool': (_, a: List, b: List) => b.every(isIn(a)),
   'Library.intersects(list, list): bool': (_, a: List, b: List) => a.length > 0 && b.some(isIn(a)),
-  'Library.equivalent(list, list): bool': (_, a: List, b: List) => b.every(isIn(a)) && a.every(isIn(b)),
+  'Library.equivalent(list, list): bool': (_, a: List, b: List) =>
+    b.every(isIn(a)) && a.every(isIn(b)),
 };
 
 class Quantity {
@@ -174,7 +190,9 @@ class Url {
 function url(text: string): Url {
   const parts = urlParts(text);
   if (parts.scheme !== '' || text.startsWith('/')) return new Url(parts);
-  return raise(`URL parse error during conversion from string: parse "${text}": invalid URI for request`);
+  return raise(
+    `URL parse error during conversion from string: parse "${text}": invalid URI for request`,
+  );
 }
 
 const URLS: Functions = {
@@ -190,7 +208,10 @@ const URLS: Functions = {
     const all = new Map<string, string[]>();
     for (const [, ...pair] of parts.query.replaceAll('+', ' ').matchAll(/([^&=]+)=?([^&]*)/g)) {
       const [key = '', value = ''] = pair.map(decodeURIComponent);
-      all.set(key, all.get(key) ?? []).get(key)?.push(value);
+      all
+        .set(key, all.get(key) ?? [])
+        .get(key)
+        ?.push(value);
     }
     return all;
   },
@@ -201,38 +222,59 @@ class IP {
   constructor(readonly bits: string) {}
 }
 class CIDR {
-  constructor(readonly bits: string, readonly prefix: string) {}
+  constructor(
+    readonly bits: string,
+    readonly prefix: string,
+  ) {}
 }
 
 function ip(text: string): IP {
   const isV6 = text.includes(':');
-  const [head = [], tail, more] = text.split('::').map((half) => (half ? half.split(isV6 ? ':' : '.') : []));
+  const [head = [], tail, more] = text
+    .split('::')
+    .map((half) => (half ? half.split(isV6 ? ':' : '.') : []));
   const gap = tail === undefined ? 0 : Math.max(1, 8 - head.length - tail.length);
   const parts = [...head, ...'0'.repeat(gap), ...(tail ?? [])];
   const [form, radix, count] = isV6 ? [/^[\da-f]{1,4}$/i, 16, 8] : [/^(0|[1-9]\d{0,2})$/, 10, 4];
-  const bits = parts.map((one) => Number.parseInt(one, radix).toString(2).padStart(2 * count, '0')).join('');
-  if (!more && bits.length === 2 * count * count && parts.every((one) => form.test(one))) return new IP(bits);
-  return raise(`IP Address "${text}" parse error during conversion from string: ParseAddr("${text}"): unable to parse IP`);
+  const bits = parts
+    .map((one) =>
+      Number.parseInt(one, radix)
+        .toString(2)
+        .padStart(2 * count, '0'),
+    )
+    .join('');
+  if (!more && bits.length === 2 * count * count && parts.every((one) => form.test(one)))
+    return new IP(bits);
+  return raise(
+    `IP Address "${text}" parse error during conversion from string: ParseAddr("${text}"): unable to parse IP`,
+  );
 }
 
 function cidr(text: string): CIDR {
   const [, address = '', length] = /^([^/]*)\/(0|[1-9]\d*)$/.exec(text) ?? [];
   const bits = succeeds(ip)(address) ? ip(address).bits : '';
-  if (bits !== '' && Number(length) <= bits.length) return new CIDR(bits, bits.slice(0, Number(length)));
-  return raise(`network address parse error during conversion from string: netip.ParsePrefix("${text}")`);
+  if (bits !== '' && Number(length) <= bits.length)
+    return new CIDR(bits, bits.slice(0, Number(length)));
+  return raise(
+    `network address parse error during conversion from string: netip.ParsePrefix("${text}")`,
+  );
 }
 
 function ipText({ bits }: IP): string {
   const numbers = (form: RegExp) => (bits.match(form) ?? []).map((one) => Number.parseInt(one, 2));
   if (bits.length === 32) return numbers(/.{8}/g).join('.');
-  const text = numbers(/.{16}/g).map((one) => one.toString(16)).join(':');
+  const text = numbers(/.{16}/g)
+    .map((one) => one.toString(16))
+    .join(':');
   const [zeros] = (text.match(/\b0(:0)+\b/g) ?? []).sort((a, b) => b.length - a.length);
   return zeros === undefined ? text : text.replace(new RegExp(`:?\\b${zeros}\\b:?`), '::');
 }
 
 const holds = ({ bits, prefix }: CIDR, other: IP | CIDR) =>
-  bits.length === other.bits.length && ('prefix' in other ? other.prefix : other.bits).startsWith(prefix);
-const among = (networks: string) => (one: IP) => networks.split(' ').some((net) => holds(cidr(net), one));
+  bits.length === other.bits.length &&
+  ('prefix' in other ? other.prefix : other.bits).startsWith(prefix);
+const among = (networks: string) => (one: IP) =>
+  networks.split(' ').some((net) => holds(cidr(net), one));
 
 const ADDRESSES: Functions = {
   'ip(string): IP': ip,
@@ -245,7 +287,9 @@ const ADDRESSES: Functions = {
   'IP.isLinkLocalUnicast(): bool': among('169.254.0.0/16 fe80::/10'),
   'IP.isLinkLocalMulticast(): bool': among('224.0.0.0/24 ff02::/16'),
   'IP.isGlobalUnicast(): bool': (one: IP) =>
-    !among('0.0.0.0/32 255.255.255.255/32 127.0.0.0/8 169.254.0.0/16 224.0.0.0/4 ::/127 fe80::/10 ff00::/8')(one),
+    !among(
+      '0.0.0.0/32 255.255.255.255/32 127.0.0.0/8 169.254.0.0/16 224.0.0.0/4 ::/127 fe80::/10 ff00::/8',
+    )(one),
   'cidr(string): CIDR': cidr,
   'isCIDR(string): bool': succeeds(cidr),
   'string(CIDR): string': (net: CIDR) => `${ipText(net)}/${net.prefix.length}`,
@@ -254,7 +298,8 @@ const ADDRESSES: Functions = {
   'CIDR.containsCIDR(CIDR): bool': holds,
   'CIDR.containsCIDR(string): bool': (net, text) => holds(net, cidr(text)),
   'CIDR.ip(): IP': ({ bits }: CIDR) => new IP(bits),
-  'CIDR.masked(): CIDR': ({ bits, prefix }: CIDR) => new CIDR(prefix.padEnd(bits.length, '0'), prefix),
+  'CIDR.masked(): CIDR': ({ bits, prefix }: CIDR) =>
+    new CIDR(prefix.padEnd(bits.length, '0'), prefix),
   'CIDR.prefixLength(): int': ({ prefix }: CIDR) => BigInt(prefix.length),
 };
 
@@ -296,9 +341,13 @@ class Format {
   constructor(readonly rule: NameRule) {}
 }
 const NAMED = new Map(
-  Object.entries({ dns1123Label: dnsLabel, dns1123Subdomain: subdomain, dns1035Label: serviceName, qualifiedName, labelValue }).map(
-    ([name, rule]) => [name, new Format(rule)],
-  ),
+  Object.entries({
+    dns1123Label: dnsLabel,
+    dns1123Subdomain: subdomain,
+    dns1035Label: serviceName,
+    qualifiedName,
+    labelValue,
+  }).map(([name, rule]) => [name, new Format(rule)]),
 );
 
 const FORMATS: Functions = {
@@ -312,19 +361,30 @@ const ASKED = ['group', 'resource', 'subresource', 'namespace', 'name', 'path'] 
 
 /** What an expression asks the authorizers. `account` = `NAMESPACE:NAME`, in place of who has sent the request. */
 export type Question = Partial<Record<(typeof ASKED)[number] | 'verb' | 'account', string>>;
-export type Authorize = (question: Question) => { readonly isAllowed: boolean; readonly reason: string };
+export type Authorize = (question: Question) => {
+  readonly isAllowed: boolean;
+  readonly reason: string;
+};
 
 export class Authorizer {
-  constructor(readonly authorize: Authorize, readonly question: Question, readonly requestResource?: Authorizer) {}
+  constructor(
+    readonly authorize: Authorize,
+    readonly question: Question,
+    readonly requestResource?: Authorizer,
+  ) {}
 }
 class Decision {
   constructor(readonly said: ReturnType<Authorize>) {}
 }
-const asking = ({ authorize, question }: Authorizer, more: Question) => new Authorizer(authorize, { ...question, ...more });
+const asking = ({ authorize, question }: Authorizer, more: Question) =>
+  new Authorizer(authorize, { ...question, ...more });
 
 const RIGHTS: Functions = {
   ...Object.fromEntries(
-    ASKED.map((part) => [`Authorizer.${part}(string): Authorizer`, (one: Authorizer, value: string) => asking(one, { [part]: value })]),
+    ASKED.map((part) => [
+      `Authorizer.${part}(string): Authorizer`,
+      (one: Authorizer, value: string) => asking(one, { [part]: value }),
+    ]),
   ),
   'Authorizer.serviceAccount(string, string): Authorizer': (one, namespace, name) =>
     asking(one, { account: `${namespace}:${name}` }),
@@ -344,8 +404,10 @@ export function kubernetesEnvironment() {
   const environment = meteredEnvironment(true);
   const types = { Library, Quantity, Url, IP, CIDR, Semver, Format, Authorizer, Decision };
   for (const [name, type] of Object.entries(types)) environment.registerType(name, type);
-  for (const name of ['sets', 'strings', 'format', 'ip']) environment.registerConstant(name, 'Library', new Library());
+  for (const name of ['sets', 'strings', 'format', 'ip'])
+    environment.registerConstant(name, 'Library', new Library());
   for (const library of [STRINGS, LISTS, QUANTITIES, URLS, ADDRESSES, VERSIONS, FORMATS, RIGHTS])
-    for (const [signature, does] of Object.entries(library)) environment.registerFunction(signature, does as () => unknown);
+    for (const [signature, does] of Object.entries(library))
+      environment.registerFunction(signature, does as () => unknown);
   return environment;
 }

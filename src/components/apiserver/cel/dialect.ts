@@ -1,4 +1,12 @@
-import { type ASTNode, type CelType, type Meaning, Optional, type Scope, spend, wrong } from '../../meteredCel';
+import {
+  type ASTNode,
+  type CelType,
+  type Meaning,
+  Optional,
+  type Scope,
+  spend,
+  wrong,
+} from '../../meteredCel';
 import { entriesOf, isIn, isSame, raise } from './celLibraries';
 
 /** Where cel-go, which Kubernetes uses, takes more than our library does, or means something else by it. */
@@ -28,10 +36,13 @@ export function meaningOf(node: ASTNode): Meaning | null {
     }
     case 'rcall': {
       const [name, receiver, operands] = node.args;
-      if (operands.length === 2 && /^opt(Flat)?Map$/.test(name)) return optionalMap(name, receiver, operands);
+      if (operands.length === 2 && /^opt(Flat)?Map$/.test(name))
+        return optionalMap(name, receiver, operands);
       const fold = FOLDS.get(name);
       const most = name.startsWith('transform') ? 4 : 3;
-      return fold && operands.length >= 3 && operands.length <= most ? comprehension(fold, receiver, operands) : null;
+      return fold && operands.length >= 3 && operands.length <= most
+        ? comprehension(fold, receiver, operands)
+        : null;
     }
     default:
       return null;
@@ -60,7 +71,9 @@ function presence(field: ASTNode): Meaning {
     evaluate: (evaluator, scope) => {
       const found = evaluator.run(holder, scope);
       const value = found instanceof Optional ? found.orValue(null) : found;
-      return value instanceof Map ? value.has(name) : value?.constructor === Object && Object.hasOwn(value, name);
+      return value instanceof Map
+        ? value.has(name)
+        : value?.constructor === Object && Object.hasOwn(value, name);
     },
   };
 }
@@ -118,7 +131,11 @@ const FOLDS = new Map<string, Fold>([
 ]);
 
 /** With two variables: `labels.all(key, value, …)`; a transformation may have a filter before it. */
-function comprehension([result, fold]: Fold, range: ASTNode, operands: readonly ASTNode[]): Meaning {
+function comprehension(
+  [result, fold]: Fold,
+  range: ASTNode,
+  operands: readonly ASTNode[],
+): Meaning {
   const [first, second, ...bodies] = operands as [ASTNode, ASTNode, ...ASTNode[]];
   const [body, filter] = bodies.toReversed() as [ASTNode, ASTNode?];
   let any: CelType;
@@ -133,7 +150,9 @@ function comprehension([result, fold]: Fold, range: ASTNode, operands: readonly 
     },
     evaluate: (evaluator, scope) => {
       const all = evaluator.run(range, scope);
-      const entries = Array.isArray(all) ? all.map((one, i) => [BigInt(i), one]) : (entriesOf(all) ?? raise('no such overload'));
+      const entries = Array.isArray(all)
+        ? all.map((one, i) => [BigInt(i), one])
+        : (entriesOf(all) ?? raise('no such overload'));
       spend(entries.length);
       return fold(
         entries

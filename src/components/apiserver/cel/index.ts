@@ -16,7 +16,6 @@ export function cel() {
   return library;
 }
 
-
 /** An object without any expression is refused without the library. */
 function compiled(source: string | undefined, declared: Declared): Program {
   return source?.trim() ? cel().compile(source, declared) : '';
@@ -27,7 +26,8 @@ const conditions = new WeakMap<Named, Program>();
 export function conditionOf(condition: Named, params: boolean): Program {
   // Only what compiles without params is the same for all who may come to hold it.
   const declared = { types: ['bool'], params, authorizer: true, variables: false } as const;
-  if (!params && condition.expression?.includes('params')) return compiled(condition.expression, declared);
+  if (!params && condition.expression?.includes('params'))
+    return compiled(condition.expression, declared);
   const program = conditions.get(condition) ?? compiled(condition.expression, declared);
   conditions.set(condition, program);
   return program;
@@ -55,7 +55,11 @@ function compilePolicy(spec: Policy['spec']) {
     validations: (spec.validations ?? []).map((one) => ({
       ...one,
       program: compiled(one.expression, { ...declared, types: ['bool'] }),
-      wording: compiled(one.messageExpression, { ...declared, types: ['string'], authorizer: false }),
+      wording: compiled(one.messageExpression, {
+        ...declared,
+        types: ['string'],
+        authorizer: false,
+      }),
     })),
     annotations: (spec.auditAnnotations ?? []).map((one) => ({
       ...one,

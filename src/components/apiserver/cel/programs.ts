@@ -1,5 +1,22 @@
-import { type ASTNode, type CelType, calledBy, EXCEEDED, evaluated, nodesOf, type ParseResult, PER_CALL, redefine, wrong } from '../../meteredCel';
-import { type Authorize, Authorizer, kubernetesEnvironment, type Question, raise } from './celLibraries';
+import {
+  type ASTNode,
+  type CelType,
+  calledBy,
+  EXCEEDED,
+  evaluated,
+  nodesOf,
+  type ParseResult,
+  PER_CALL,
+  redefine,
+  wrong,
+} from '../../meteredCel';
+import {
+  type Authorize,
+  Authorizer,
+  kubernetesEnvironment,
+  type Question,
+  raise,
+} from './celLibraries';
 import { meaningOf } from './dialect';
 import { CelError, stepsOf } from './re2';
 
@@ -35,7 +52,11 @@ const FIELDS = new Map(
     },
     'request.kind': { string: 'group version kind' },
     'request.resource': { string: 'group version resource' },
-    'request.userInfo': { string: 'username uid', 'list<string>': 'groups', 'map<string, list<string>>': 'extra' },
+    'request.userInfo': {
+      string: 'username uid',
+      'list<string>': 'groups',
+      'map<string, list<string>>': 'extra',
+    },
     namespaceObject: { dyn: 'metadata spec status' },
     'namespaceObject.metadata': {
       string: 'name generateName namespace UID resourceVersion',
@@ -94,7 +115,9 @@ function typeOfField(holder: string, name: string, { variables }: Declared) {
     return typeof program === 'string' ? null : program?.type;
   }
   const fields = FIELDS.get(holder);
-  return fields ? Object.entries(fields).find(([, all]) => all.split(' ').includes(name))?.[0] : null;
+  return fields
+    ? Object.entries(fields).find(([, all]) => all.split(' ').includes(name))?.[0]
+    : null;
 }
 
 function adapt(node: ASTNode, declared: Declared): void {
@@ -105,7 +128,8 @@ function adapt(node: ASTNode, declared: Declared): void {
   } else if (node.op === '.') {
     const type = typeOfField(pathOf(node.args[0]), node.args[1], declared);
     if (type === undefined) throw wrong(`undefined field '${node.args[1]}'`, signOf(node));
-    if (type !== null) redefine(node, { check: (checker, _, usual) => usual() && checker.getType(type) });
+    if (type !== null)
+      redefine(node, { check: (checker, _, usual) => usual() && checker.getType(type) });
   } else if (node.op === 'call' || node.op === 'rcall') {
     const [name] = node.args;
     if (!FUNCTIONS.has(name)) throw wrong(undeclared(name), signOf(node));
@@ -137,7 +161,8 @@ function complaintOf(source: string, error: Thrown): [number, string] {
   if (code.endsWith('_overload') && node !== undefined) {
     const operands = [node.args].flat(2) as { readonly checkedType?: CelType }[];
     const types = operands.flatMap((one) => one.checkedType?.name ?? []).map(goType);
-    const name = calledBy(node).replace(/_$/, '') || (types.length === 1 ? node.op : `_${node.op}_`);
+    const name =
+      calledBy(node).replace(/_$/, '') || (types.length === 1 ? node.op : `_${node.op}_`);
     const applied = `${node.op === 'rcall' ? `${types.shift()}.` : ''}(${types.join(', ')})`;
     return [signOf(node).start, `found no matching overload for '${name}' applied to '${applied}'`];
   }
@@ -147,7 +172,10 @@ function complaintOf(source: string, error: Thrown): [number, string] {
     ['Unexpected token', `mismatched input '${token}' expecting ${OPERAND}`],
     ['Expected RPAREN', `missing ')' at '${token}'`],
     ["Unexpected character: '", `extraneous input '${token}' expecting <EOF>`],
-    ['Unexpected character', `token recognition error at: '${source.slice(at, at + ('=&|'.includes(token) ? 2 : 1))}'`],
+    [
+      'Unexpected character',
+      `token recognition error at: '${source.slice(at, at + ('=&|'.includes(token) ? 2 : 1))}'`,
+    ],
     ['Unterminated', `token recognition error at: '${source.slice(at)}'`],
   ] as const;
   return [at, `Syntax error: ${forms.find(([ours]) => summary.startsWith(ours))?.[1] ?? summary}`];
@@ -168,18 +196,26 @@ const values = new WeakMap<object, unknown>();
 
 /** JSON as the library wants it. */
 function celValueOf(json: unknown): unknown {
-  if (typeof json !== 'object' || json === null) return Number.isInteger(json) ? BigInt(json as number) : json;
+  if (typeof json !== 'object' || json === null)
+    return Number.isInteger(json) ? BigInt(json as number) : json;
   const value =
     values.get(json) ??
     (Array.isArray(json)
       ? json.map(celValueOf)
-      : new Map(Object.entries(json).flatMap(([key, one]) => (one === undefined ? [] : [[key, celValueOf(one)]]))));
+      : new Map(
+          Object.entries(json).flatMap(([key, one]) =>
+            one === undefined ? [] : [[key, celValueOf(one)]],
+          ),
+        ));
   values.set(json, value);
   return value;
 }
 
 export interface Seen {
-  readonly objects: Record<'object' | 'oldObject' | 'request' | 'namespaceObject' | 'params', unknown>;
+  readonly objects: Record<
+    'object' | 'oldObject' | 'request' | 'namespaceObject' | 'params',
+    unknown
+  >;
   readonly authorize: Authorize;
   /** What the request itself is about. */
   readonly resource: Question;
@@ -206,7 +242,9 @@ export function evaluatorFor(seen: Seen, named: ReadonlyMap<string, Program>, bu
         result = evaluate(program);
       }
       const { value, error } = result;
-      return error === undefined ? value : raise(`composited variable "${name}" fails to evaluate: ${error}`);
+      return error === undefined
+        ? value
+        : raise(`composited variable "${name}" fails to evaluate: ${error}`);
     };
     Object.defineProperty(variables, name, { get });
   }

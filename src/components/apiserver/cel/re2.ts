@@ -43,7 +43,9 @@ function literal(letter: string): string {
 
 function atomOf(token: string, flags: string): Step[] {
   if (token.startsWith('\\Q'))
-    return [...token.replace(/^\\Q|\\E$/g, '')].map((one) => new RegExp(literal(one), `uy${flags}`));
+    return [...token.replace(/^\\Q|\\E$/g, '')].map(
+      (one) => new RegExp(literal(one), `uy${flags}`),
+    );
   if (token === '\\A' || token === '\\z') return [token === '\\A' ? /^/y : /$/y];
   const isClass = token.startsWith('[');
   if (isClass && !token.endsWith(']')) refuse('missing closing ]', token);
@@ -52,7 +54,10 @@ function atomOf(token: string, flags: string): Step[] {
     .replace(/\[:\w+:\]|\\[dswDSW]-|\\[pP]\w|\\x\{|\\./gsu, (part) => {
       if (part.startsWith('[')) return POSIX[part] ?? refuse('invalid character class range', part);
       if (/^\\[\W_]/.test(part)) return literal(part.slice(1));
-      return part.replace('-', '\\-').replace('x{', 'u{').replace(/([pP])(\w)/, '$1{$2}');
+      return part
+        .replace('-', '\\-')
+        .replace('x{', 'u{')
+        .replace(/([pP])(\w)/, '$1{$2}');
     });
   try {
     return [new RegExp(source, `uy${flags}`)];
@@ -97,13 +102,16 @@ export function stepsOf(pattern: string): Step[] {
       if (token === ')' && depth === 0) refuse('unexpected )', pattern);
       if (REPEAT.test(token)) refuse('missing argument to repetition operator', token);
       if (token === '' || token === ')' || token === '|') {
-        if (earlier !== null) steps = [[1, earlier.length + 2], ...earlier, [steps.length + 1], ...steps];
+        if (earlier !== null)
+          steps = [[1, earlier.length + 2], ...earlier, [steps.length + 1], ...steps];
         if (token !== '|') return steps;
         earlier = steps;
         steps = [];
       } else if (/^\(.+\)$/.test(token)) flags = flagsAfter(flags, token);
       else {
-        const own = token.startsWith('(') ? group(flagsAfter(flags, token), depth + 1) : atomOf(token, flags);
+        const own = token.startsWith('(')
+          ? group(flagsAfter(flags, token), depth + 1)
+          : atomOf(token, flags);
         const times = REPEAT.exec(tokens.at(-1) ?? '');
         if (times !== null) tokens.pop();
         for (const step of times === null ? own : repeated(own, times)) steps.push(step);

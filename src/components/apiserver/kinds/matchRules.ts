@@ -53,7 +53,9 @@ export interface Policy extends KubeObject {
     readonly matchConstraints?: Matching;
     readonly matchConditions?: readonly Named[];
     readonly variables?: readonly Named[];
-    readonly validations?: readonly Partial<Record<'expression' | 'message' | 'messageExpression' | 'reason', string>>[];
+    readonly validations?: readonly Partial<
+      Record<'expression' | 'message' | 'messageExpression' | 'reason', string>
+    >[];
     readonly auditAnnotations?: readonly Partial<Record<'key' | 'valueExpression', string>>[];
   };
 }
@@ -112,7 +114,9 @@ export function ruleCauses(rule: Rule, field: string): Causes {
       ...when(earlier.includes(name), duplicate(at, name)),
     ]),
     ...starred(`${field}.operations`, rule.operations, 'operations'),
-    ...each(`${field}.operations`, rule.operations, (one, at) => oneOf(at, one, ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'])),
+    ...each(`${field}.operations`, rule.operations, (one, at) =>
+      oneOf(at, one, ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']),
+    ),
     ...starred(`${field}.apiGroups`, rule.apiGroups, 'API groups'),
     ...starred(`${field}.apiVersions`, rule.apiVersions, 'API versions'),
     ...each(`${field}.apiVersions`, rule.apiVersions, (one, at) => when(!one, required(at))),
@@ -122,7 +126,8 @@ export function ruleCauses(rule: Rule, field: string): Causes {
 }
 
 function resourceCauses(field: string, all: readonly string[]): Causes {
-  const beside = (star: string, what: string) => `if '${star}' is present, must not specify ${what}`;
+  const beside = (star: string, what: string) =>
+    `if '${star}' is present, must not specify ${what}`;
   return [
     ...when(all.length === 0, required(field)),
     ...each(field, all, (one, at, earlier) => {
@@ -132,7 +137,10 @@ function resourceCauses(field: string, all: readonly string[]): Causes {
         .filter((star) => earlier.includes(star))
         .map((star) => invalidValue(at, one, beside(star, one)));
     }),
-    ...when(all.length > 1 && all.includes('*/*'), invalidValue(field, all, beside('*/*', 'other resources'))),
+    ...when(
+      all.length > 1 && all.includes('*/*'),
+      invalidValue(field, all, beside('*/*', 'other resources')),
+    ),
     // The original looks at the last one alone.
     ...when(
       all.includes('*') && all.findLast((one) => one && !one.includes('/')) !== '*',
@@ -141,7 +149,10 @@ function resourceCauses(field: string, all: readonly string[]): Causes {
   ];
 }
 
-export function selectorsCauses({ namespaceSelector, objectSelector }: Matching, field: string): Causes {
+export function selectorsCauses(
+  { namespaceSelector, objectSelector }: Matching,
+  field: string,
+): Causes {
   return [
     ...labelSelectorCauses(namespaceSelector, `${field}.namespaceSelector`),
     ...labelSelectorCauses(objectSelector, `${field}.objectSelector`),
@@ -162,7 +173,9 @@ export function portCauses({ port }: ServiceReference, field: string): Causes {
 /** As Go's net/url takes one apart; `URL` would mend and lower what it is given. */
 export function urlParts(text: string) {
   const [, scheme = '', user, host = '', path = '', query = '', fragment = ''] =
-    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)\??([^#]*)#?(.*)$/is.exec(text) ?? [];
+    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)\??([^#]*)#?(.*)$/is.exec(
+      text,
+    ) ?? [];
   const port = /:(\d*)$/.exec(host)?.[1] ?? '';
   const hostname = host.replace(/:\d*$|[[\]]/g, '');
   return { scheme: scheme.toLowerCase(), user, host, hostname, port, path, query, fragment };
@@ -170,12 +183,16 @@ export function urlParts(text: string) {
 
 /** apiserver pkg/util/webhook/validation.go. */
 export function clientCauses({ url, service }: Webhook['clientConfig'], field: string): Causes {
-  if ((url === undefined) === (service === undefined)) return [required(field, 'exactly one of url or service is required')];
+  if ((url === undefined) === (service === undefined))
+    return [required(field, 'exactly one of url or service is required')];
   if (service !== undefined) return serviceCauses(service, `${field}.service`);
   const { scheme, user, host, query, fragment } = urlParts(url ?? '');
   const [at, form] = [`${field}.url`, '; desired format: https://host[/path]'];
   return [
-    ...when(scheme !== 'https', invalidValue(at, scheme, `'https' is the only allowed URL scheme${form}`)),
+    ...when(
+      scheme !== 'https',
+      invalidValue(at, scheme, `'https' is the only allowed URL scheme${form}`),
+    ),
     ...when(!host, invalidValue(at, host, `host must be specified${form}`)),
     ...when(user, invalidValue(at, user, 'user information is not permitted in the URL')),
     ...when(fragment, invalidValue(at, fragment, 'fragments are not permitted in the URL')),
@@ -194,7 +211,9 @@ function serviceCauses(service: ServiceReference, field: string): Causes {
     ...judged(`${field}.path`, path, () => [
       ...(/^[^/]/.test(path) ? ["must start with a '/'"] : []),
       ...segments.flatMap((one, i) =>
-        one === '' ? `segment[${i}] may not be empty` : subdomain(one).map((why) => `segment[${i}]: ${why}`),
+        one === ''
+          ? `segment[${i}] may not be empty`
+          : subdomain(one).map((why) => `segment[${i}]: ${why}`),
       ),
     ]),
   ];

@@ -9,7 +9,15 @@ import { definitionKind } from '../kinds/definitionKind';
 import type { ApiService, ServiceReference } from '../kinds/matchRules';
 import { apiServiceKind, availabilityOf, LOCAL } from '../kinds/webhookKinds';
 import type { ApiServerState, CacheChange, InFlight, Reply, Verdict } from '../types';
-import { backendOf, type CallOver, callPods, conductOf, SERVICES, SLICES, unknownHost } from './backends';
+import {
+  backendOf,
+  type CallOver,
+  callPods,
+  conductOf,
+  SERVICES,
+  SLICES,
+  unknownHost,
+} from './backends';
 import { objectsUnder } from './cache';
 import type { ServerTurn } from './etcd';
 import { type Ask, ownRequest } from './loopback';
@@ -81,15 +89,27 @@ export function aggregating(route: (turn: ServerTurn, flight: InFlight) => Verdi
     const { path, group, version, isResource } = flight.info;
     const one = group === '' ? undefined : named(turn, `${version}.${group}`);
     if (one?.spec.service !== undefined && path.startsWith('/apis/')) {
-      const body = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: `${group}/${version}`, resources: [] };
+      const body = {
+        kind: 'APIResourceList',
+        apiVersion: 'v1',
+        groupVersion: `${group}/${version}`,
+        resources: [],
+      };
       const reply = isResource ? { code: 404, body: '404 page not found\n' } : { code: 200, body };
-      return { event: 'ANSWERED', reply: isAvailable(one) ? reply : { code: 503, body: 'service unavailable\n' } };
+      return {
+        event: 'ANSWERED',
+        reply: isAvailable(one) ? reply : { code: 503, body: 'service unavailable\n' },
+      };
     }
     const verdict = route(turn, flight);
     if (verdict.event !== 'ANSWERED' || !/^\/apis(\/[^/]*)?\/?$/.test(path)) return verdict;
     const others = remoteOnes(turn).filter(({ spec }) => group === '' || spec.group === group);
-    const rank = ({ spec }: ApiService) => (spec.groupPriorityMinimum ?? 0) * 1001 + (spec.versionPriority ?? 0);
-    return { ...verdict, reply: others.sort((a, b) => rank(b) - rank(a)).reduce(discovering, verdict.reply) };
+    const rank = ({ spec }: ApiService) =>
+      (spec.groupPriorityMinimum ?? 0) * 1001 + (spec.versionPriority ?? 0);
+    return {
+      ...verdict,
+      reply: others.sort((a, b) => rank(b) - rank(a)).reduce(discovering, verdict.reply),
+    };
   };
 }
 
@@ -102,7 +122,8 @@ interface Group {
 /** Any of the three answers about groups, with one more version behind the others. */
 function discovering(reply: Reply, one: ApiService): Reply {
   const { group: name = '', version = '' } = one.spec;
-  const body: Group & Partial<Record<'items' | 'groups', Group[]>> = reply.code === 200 ? (reply.body as object) : {};
+  const body: Group & Partial<Record<'items' | 'groups', Group[]>> =
+    reply.code === 200 ? (reply.body as object) : {};
   const joined = (group: Group = {}) => {
     const others = group.versions?.filter((other) => other.version !== version) ?? [];
     const freshness = isAvailable(one) ? 'Current' : 'Stale';
@@ -111,7 +132,8 @@ function discovering(reply: Reply, one: ApiService): Reply {
     return { name, versions, preferredVersion: versions[0] };
   };
   const all = body.items ?? body.groups;
-  if (all === undefined) return { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...joined(body) } };
+  if (all === undefined)
+    return { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...joined(body) } };
   const at = all.findIndex((group) => (group.metadata ?? group).name === name);
   const groups = at < 0 ? [...all, joined()] : all.with(at, joined(all[at]));
   return { ...reply, body: { ...body, [body.items ? 'items' : 'groups']: groups } };
@@ -131,31 +153,44 @@ function checkLater(turn: ServerTurn, waiter: string, after = 0, index = 0): voi
 /** The group versions of a CustomResourceDefinition, by the names of their APIServices. */
 function definedBy(definition: KubeObject | null): string[] {
   const { spec } = (definition ?? {}) as {
-    readonly spec?: { readonly group: string; readonly versions: readonly { readonly name: string; readonly served: boolean }[] };
+    readonly spec?: {
+      readonly group: string;
+      readonly versions: readonly { readonly name: string; readonly served: boolean }[];
+    };
   };
-  return spec?.versions.flatMap(({ name, served }) => (served ? `${name}.${spec.group}` : [])) ?? [];
+  return (
+    spec?.versions.flatMap(({ name, served }) => (served ? `${name}.${spec.group}` : [])) ?? []
+  );
 }
 
 /** The cache is filled. */
 export function checkAll(turn: ServerTurn): void {
   for (const key of [PREFIX, definitionKind.prefix])
-    checkChanged(turn, objectsUnder(turn, key).map((object) => ({ key, object, before: null })));
+    checkChanged(
+      turn,
+      objectsUnder(turn, key).map((object) => ({ key, object, before: null })),
+    );
 }
 
-export function checkChanged(turn: ServerTurn, changes: readonly Omit<CacheChange, 'revision'>[]): void {
+export function checkChanged(
+  turn: ServerTurn,
+  changes: readonly Omit<CacheChange, 'revision'>[],
+): void {
   for (const { key, object, before } of changes) {
     const changed = object ?? before;
     if (changed === null) continue;
     if (key.startsWith(PREFIX)) {
       const { metadata, spec } = changed as ApiService;
-      if (metadata.labels?.[MANAGED] !== 'onstart' || before !== null || spec.service) checkLater(turn, metadata.name);
+      if (metadata.labels?.[MANAGED] !== 'onstart' || before !== null || spec.service)
+        checkLater(turn, metadata.name);
     } else if (key.startsWith(definitionKind.prefix))
       for (const name of [object, before].flatMap(definedBy)) checkLater(turn, name);
     else if (key.startsWith(SERVICES) || key.startsWith(SLICES)) {
       const { namespace, name, labels } = changed.metadata;
       const own = key.startsWith(SLICES) ? labels?.[SERVICE_NAME] : name;
       for (const { metadata, spec } of remoteOnes(turn))
-        if (spec.service?.namespace === namespace && spec.service?.name === own) checkLater(turn, metadata.name);
+        if (spec.service?.namespace === namespace && spec.service?.name === own)
+          checkLater(turn, metadata.name);
     }
   }
 }
@@ -163,7 +198,9 @@ export function checkChanged(turn: ServerTurn, changes: readonly Omit<CacheChang
 /** One of its timers. Gives what the server has to ask itself; if that fails, the next look makes up for it. */
 export function check(turn: ServerTurn): ApiRequest[] {
   const due = turn.event.body as Check;
-  const ask = turn.state.cache.isReady ? (registering(turn, due.waiter) ?? reporting(turn, due)) : null;
+  const ask = turn.state.cache.isReady
+    ? (registering(turn, due.waiter) ?? reporting(turn, due))
+    : null;
   if (ask === null) return [];
   checkLater(turn, due.waiter, RESYNC);
   return [ownRequest(turn, `${turn.self}#${due.waiter}@${turn.event.id}`, ask)];
@@ -187,32 +224,52 @@ function reporting(turn: ServerTurn, due: Check): Ask | null {
   const now = one.spec.service === undefined ? LOCAL : probed(turn, one, one.spec.service, due);
   const { lastTransitionTime: since, ...old } = availabilityOf(one) ?? { status: '' };
   if (now === null || isSameJson(now, old)) return null;
-  const lastTransitionTime = old.status === now.status ? since : timestamp(turn.state.epoch, turn.now);
+  const lastTransitionTime =
+    old.status === now.status ? since : timestamp(turn.state.epoch, turn.now);
   const body = { ...one, status: { conditions: [{ ...now, lastTransitionTime }] } };
   return { method: 'PUT', path: pathOf(apiServiceKind, { name: due.waiter, sub: 'status' }), body };
 }
 
 /** null = its pods have been called; one answer is enough. */
-function probed(turn: ServerTurn, { spec }: ApiService, reference: ServiceReference, due: Check): Condition | null {
+function probed(
+  turn: ServerTurn,
+  { spec }: ApiService,
+  reference: ServiceReference,
+  due: Check,
+): Condition | null {
   const { service, portName, slices, addresses } = backendOf(turn, reference);
   const who = `service/${reference.name} in "${reference.namespace}"`;
-  const no = (reason: string, message: string) => ({ type: 'Available', status: 'False', reason, message }) as const;
+  const no = (reason: string, message: string) =>
+    ({ type: 'Available', status: 'False', reason, message }) as const;
   const failing = (host: string, error: string) => {
     const url = `https://${host}/apis/${spec.group}/${spec.version}`;
-    return no('FailedDiscoveryCheck', `failing or missing response from ${url}: Get "${url}": ${error}`);
+    return no(
+      'FailedDiscoveryCheck',
+      `failing or missing response from ${url}: Get "${url}": ${error}`,
+    );
   };
   const [first] = addresses;
   if (service === undefined) return no('ServiceNotFound', `${who} is not present`);
   const { externalName: outside } = service.spec;
   if (outside) return failing(`${outside}:${reference.port}`, unknownHost(outside));
-  if (portName === undefined) return no('ServicePortError', `${who} is not listening on port ${reference.port}`);
+  if (portName === undefined)
+    return no('ServicePortError', `${who} is not listening on port ${reference.port}`);
   if (slices.length === 0) return no('EndpointsNotFound', `cannot find endpointslices for ${who}`);
-  if (first === undefined) return no('MissingEndpoints', `endpointslices for ${who} have no addresses with port name "${portName}"`);
+  if (first === undefined)
+    return no(
+      'MissingEndpoints',
+      `endpointslices for ${who} have no addresses with port name "${portName}"`,
+    );
   const { type, waiter, index, error } = due;
   if (type === 'CHECK_API') {
     const over = { type: 'PROBE_OVER', waiter, index } as const;
     const { delay } = conductOf(service);
-    callPods(turn, addresses.slice(0, 5), { name: waiter, over, until: turn.now + PATIENCE, delay });
+    callPods(turn, addresses.slice(0, 5), {
+      name: waiter,
+      over,
+      until: turn.now + PATIENCE,
+      delay,
+    });
     return null;
   }
   if (error === '') {

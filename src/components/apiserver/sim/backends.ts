@@ -23,7 +23,9 @@ export interface Address {
 
 /** All that the cache knows on the way from a reference to those who are ready behind it. */
 export function backendOf(turn: ServerTurn, { namespace, name, port }: ServiceReference) {
-  const service = turn.state.cache.objects.get(`${SERVICES}${namespace}/${name}`) as Service | undefined;
+  const service = turn.state.cache.objects.get(`${SERVICES}${namespace}/${name}`) as
+    | Service
+    | undefined;
   const served = service?.spec.ports?.find((one) => one.port === port);
   const portName = served && (served.name ?? '');
   const slices = objectsUnder(turn, `${SLICES}${namespace}/`).filter(
@@ -51,7 +53,12 @@ export function conductOf(service: Service | undefined) {
     deny: told('deny'),
     warn: told('warn'),
     /** null = for ever. */
-    delay: told('silent') === 'true' ? null : delay instanceof Error ? 0 : Math.max(0, Math.round(delay)),
+    delay:
+      told('silent') === 'true'
+        ? null
+        : delay instanceof Error
+          ? 0
+          : Math.max(0, Math.round(delay)),
   };
 }
 
@@ -86,18 +93,23 @@ export function callPods(
   const over = { ...call.over, error: 'context deadline exceeded' };
   endCall(turn, call.until - turn.now, over);
   for (const { ip, port, node } of addresses) {
-    const refusal = addresses.length > 1 ? '' : `dial tcp ${ip}:${port}: connect: connection refused`;
+    const refusal =
+      addresses.length > 1 ? '' : `dial tcp ${ip}:${port}: connect: connection refused`;
     const body: Call = { ...call, type: 'PodCall', ip, over, refusal };
-    if (turn.state.nodes.includes(node)) turn.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
+    if (turn.state.nodes.includes(node))
+      turn.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
   }
 }
 
 export function hearPod(turn: ServerTurn): void {
   const { over, until, delay, isRefused, refusal } = turn.event.body as Call; // as it was sent
   const after = isRefused ? (refusal === '' ? null : 0) : delay;
-  if (after !== null && turn.now + after < until) endCall(turn, after, { ...over, error: isRefused ? refusal : '' });
+  if (after !== null && turn.now + after < until)
+    endCall(turn, after, { ...over, error: isRefused ? refusal : '' });
 }
 
 export function endCall(turn: ServerTurn, after: Micros, over: CallOver): void {
-  wake(turn, `call/${over.waiter}/${over.index}`, after, over);
+  // A new look at an APIService takes the place of the one before.
+  const own = over.type === 'PROBE_OVER' ? '' : over.index;
+  wake(turn, `call/${over.waiter}/${own}`, after, over);
 }

@@ -6,10 +6,12 @@ import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
-import { kindOfKey } from '../kinds';
 import type { ApiServerState, EtcdCall } from '../types';
 import { changed, type FlagChanges } from '../verbs';
+import { check, checkAll, checkChanged } from './aggregator';
+import { type CallOver, hearPod } from './backends';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
+import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
   answeredCall,
   closeStream,
@@ -111,8 +113,13 @@ const living = processOf<ApiServerState>({
 /** It is ready (/readyz): whoever came before is served now. */
 function letIn(turn: ServerTurn): void {
   turn.state = { ...turn.state, isServing: true };
+  tendDefinitions(turn);
   for (const flight of turn.state.inFlight)
     if (flight.stage === 'authentication') advance(turn, flight);
+}
+
+function tendDefinitions(turn: ServerTurn): void {
+  if (turn.state.isServing) for (const request of definitionRequests(turn)) receive(turn, request);
 }
 
 function hear(turn: ServerTurn): void {
@@ -142,7 +149,11 @@ function hear(turn: ServerTurn): void {
     case 'WATCH_OVER':
       closeWatchers(turn, ({ id }) => id === (body as WatchOver).id, true);
       return;
+    case 'ESTABLISH':
+      tendDefinitions(turn);
+      return;
     case 'TEND':
+      tendDefinitions(turn);
       sendBookmarks(turn);
       turn.state = { ...turn.state, founded: 0, stocking: 0 };
       wake(turn, 'tend', TENDING, { type: 'TEND' });
@@ -158,6 +169,16 @@ function hear(turn: ServerTurn): void {
       return;
     case 'WAIT_OVER':
       resumeWaiting(turn, (body as WaitOver).id);
+      return;
+    case 'PodReply':
+      hearPod(turn);
+      return;
+    case 'WEBHOOK_OVER':
+      resumeWaiting(turn, (body as CallOver).waiter, { code: 200, body });
+      return;
+    case 'CHECK_API':
+    case 'PROBE_OVER':
+      for (const request of check(turn)) receive(turn, request);
       return;
     case 'TOO_LATE':
       giveUp(turn, (body as LateBody).id);
@@ -190,6 +211,7 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
   }
   if (call.what === 'fill') {
     filled(turn, response as RangeResponse);
+    checkAll(turn);
     resumeReaders(turn);
   } else if (call.what === 'lease') {
     leased(turn, response as Extract<KvResponse, { op: 'leaseGrant' }>);
@@ -232,7 +254,10 @@ function hearStream(turn: ServerTurn, said: WatchResponseBody): void {
     forgetCache(turn);
     return;
   }
-  tellWatchers(turn, hearCache(turn, said), kindOfKey);
+  const changes = hearCache(turn, said);
+  checkChanged(turn, changes);
+  tellWatchers(turn, changes, (key) => anyKindOfKey(turn, key));
+  if (noticeDefinitions(turn, changes)) tendDefinitions(turn);
   resumeReaders(turn);
 }
 

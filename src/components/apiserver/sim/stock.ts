@@ -6,6 +6,7 @@ import { KINDS } from '../kinds';
 import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState } from '../types';
+import { builtInApiServices } from './aggregator';
 import { drawUid } from './draws';
 import { askEtcd, type ServerTurn, writing } from './etcd';
 import { registryKey } from './reading';
@@ -27,8 +28,8 @@ interface Wanted {
 }
 
 /** Asked at each start, and each minute while `isServing`. */
-function stocksOf(_state: ApiServerState): readonly Stock[] {
-  return [{ objects: FLOW_OBJECTS, mended: keptUp }];
+function stocksOf(state: ApiServerState): readonly Stock[] {
+  return [{ objects: FLOW_OBJECTS, mended: keptUp }, { objects: builtInApiServices(state) }];
 }
 
 /** etcd's --max-txn-ops. */

@@ -27,6 +27,7 @@ import { volumeBinder } from './persistentvolume';
 import { podGarbageCollector } from './podgc';
 import { claimProtection, volumeProtection } from './protection';
 import { replicaSetController } from './replicaset';
+import { resourceQuotaController } from './resourcequota';
 import {
   begin,
   type Controller,
@@ -58,6 +59,7 @@ const CONTROLLERS: readonly Controller[] = [
   disruptionController,
   endpointsController,
   endpointSliceController,
+  resourceQuotaController,
   volumeBinder,
   claimProtection,
   volumeProtection,
@@ -140,6 +142,11 @@ function startControllers(turn: ManagerTurn): void {
 
 /** Tells a change to whoever follows that cache. */
 function spread(turn: ManagerTurn, change: Change): readonly Controller[] {
+  if (!(change.informer in RESOURCES)) {
+    const following = CONTROLLERS.filter(({ hearsOwn }) => hearsOwn);
+    for (const { name, hearsOwn } of following) hearsOwn?.(change, deskOf(turn, name));
+    return following;
+  }
   const { controlled } = turn.state;
   turn.state = { ...turn.state, controlled: withChange(controlled, change) };
   const concerned = CONTROLLERS.filter(({ hears }) => change.informer in hears);

@@ -1,5 +1,16 @@
-import { type ASTNode, calledBy, EXCEEDED, evaluated, MACROS, meteredEnvironment, nodesOf, type ParseResult, PER_CALL, wrong } from '../../meteredCel';
 import type { Pod } from '../../../kube/types';
+import {
+  type ASTNode,
+  calledBy,
+  EXCEEDED,
+  evaluated,
+  MACROS,
+  meteredEnvironment,
+  nodesOf,
+  type ParseResult,
+  PER_CALL,
+  wrong,
+} from '../../meteredCel';
 import type { Amounts, NodeInfo, Snapshot } from '../types';
 import { requestsOf } from './podRequests';
 
@@ -30,7 +41,6 @@ export function compile(source: string): Program | Mistake {
 }
 
 const NO_INT = 'must evaluate to int';
-
 
 function mistakeOf(source: string, error: unknown): Mistake {
   // Other errors are worded by the engine, and so differently in each.

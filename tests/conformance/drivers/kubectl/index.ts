@@ -9,7 +9,6 @@ const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
 /** Kinds that are not served yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
-  APIService: 'apiservices?',
   ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
   CustomResourceDefinition: 'crds?|customresourcedefinitions?',

@@ -16,7 +16,8 @@ function partsOf(apiVersion: string) {
 }
 
 function fits(rule: Rule, apiVersion: string, { kind, operation, subresource, name }: Attributes) {
-  const among = (list: readonly string[] | undefined, value: string) => list?.some((one) => one === '*' || one === value);
+  const among = (list: readonly string[] | undefined, value: string) =>
+    list?.some((one) => one === '*' || one === value);
   const { group, version } = partsOf(apiVersion);
   return (
     rule.scope !== (kind.isNamespaced ? 'Cluster' : 'Namespaced') &&
@@ -31,16 +32,25 @@ function fits(rule: Rule, apiVersion: string, { kind, operation, subresource, na
   );
 }
 
-export function isRuled(attributes: Attributes, { matchPolicy }: Matching, rules: readonly Rule[] = []) {
+export function isRuled(
+  attributes: Attributes,
+  { matchPolicy }: Matching,
+  rules: readonly Rule[] = [],
+) {
   const { kind } = attributes;
   // What lies in the same place of etcd is the same resource.
-  const alike = matchPolicy === 'Exact' ? [kind] : KINDS.filter(({ prefix }) => prefix === kind.prefix);
+  const alike =
+    matchPolicy === 'Exact' ? [kind] : KINDS.filter(({ prefix }) => prefix === kind.prefix);
   return rules.some((rule) => alike.some(({ apiVersion }) => fits(rule, apiVersion, attributes)));
 }
 
-export function isSelected(attributes: Attributes, { namespaceSelector, objectSelector }: Matching) {
+export function isSelected(
+  attributes: Attributes,
+  { namespaceSelector, objectSelector }: Matching,
+) {
   const { turn, flight, kind, subresource, object, before } = attributes;
-  if (![object, before].some((one) => one && selects(objectSelector, one.metadata?.labels))) return false;
+  if (![object, before].some((one) => one && selects(objectSelector, one.metadata?.labels)))
+    return false;
   const isOwn = kind.kind === 'Namespace';
   if (!kind.isNamespaced && !isOwn) return true;
   const namespace = (isOwn && subresource === '' && object) || namespaceOf(turn, flight);
@@ -50,10 +60,17 @@ export function isSelected(attributes: Attributes, { namespaceSelector, objectSe
 const OPTIONS = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
 
 /** What CEL sees; texts that are empty are not there. */
-export function seenOf(attributes: Attributes, params: KubeObject | null, namespaceObject: KubeObject | null): Seen {
+export function seenOf(
+  attributes: Attributes,
+  params: KubeObject | null,
+  namespaceObject: KubeObject | null,
+): Seen {
   const { turn, kind, operation, subresource, name, user, isDryRun, object, before } = attributes;
   const namespace = kind.kind === 'Namespace' ? name : attributes.namespace;
-  const sent = { ...partsOf(object?.apiVersion ?? kind.apiVersion), kind: object?.kind ?? kind.kind };
+  const sent = {
+    ...partsOf(object?.apiVersion ?? kind.apiVersion),
+    kind: object?.kind ?? kind.kind,
+  };
   const resource = { ...partsOf(kind.apiVersion), resource: kind.resource };
   const request = {
     kind: sent,
@@ -65,9 +82,18 @@ export function seenOf(attributes: Attributes, params: KubeObject | null, namesp
     name: name || undefined,
     namespace: namespace || undefined,
     operation,
-    userInfo: { username: user.name, uid: user.uid || undefined, groups: user.groups, extra: user.extra },
+    userInfo: {
+      username: user.name,
+      uid: user.uid || undefined,
+      groups: user.groups,
+      extra: user.extra,
+    },
     dryRun: isDryRun,
-    options: { apiVersion: 'meta.k8s.io/v1', kind: OPTIONS[operation], dryRun: isDryRun ? ['All'] : undefined },
+    options: {
+      apiVersion: 'meta.k8s.io/v1',
+      kind: OPTIONS[operation],
+      dryRun: isDryRun ? ['All'] : undefined,
+    },
   };
   return {
     objects: { object, oldObject: before, request, params, namespaceObject },
@@ -81,20 +107,37 @@ export function seenOf(attributes: Attributes, params: KubeObject | null, namesp
   };
 }
 
-const UNASKED = { verb: '', path: '', group: '', resource: '', subresource: '', namespace: '', name: '' };
+const UNASKED = {
+  verb: '',
+  path: '',
+  group: '',
+  resource: '',
+  subresource: '',
+  namespace: '',
+  name: '',
+};
 
 /** RuntimeCELCostBudgetMatchConditions. */
 const BUDGET = 2_500_000;
-export const SPENT = 'validation failed due to running out of cost budget, no further validation rules will be run';
+export const SPENT =
+  'validation failed due to running out of cost budget, no further validation rules will be run';
 
 export function resultedIn(expression: string | undefined, error: string): string {
   return `expression '${expression}' resulted in error: ${error}`;
 }
 
 /** A text = nobody can tell. One condition that is false settles it, whatever has become of the others. */
-export function areMet(attributes: Attributes, conditions: readonly Named[] = [], params: KubeObject | null = null): boolean | string {
+export function areMet(
+  attributes: Attributes,
+  conditions: readonly Named[] = [],
+  params: KubeObject | null = null,
+): boolean | string {
   if (conditions.length === 0) return true;
-  const { evaluate, isSpent } = cel().evaluatorFor(seenOf(attributes, params, null), new Map(), BUDGET);
+  const { evaluate, isSpent } = cel().evaluatorFor(
+    seenOf(attributes, params, null),
+    new Map(),
+    BUDGET,
+  );
   const errors: string[] = [];
   for (const condition of conditions) {
     const { value, error } = evaluate(conditionOf(condition, true));

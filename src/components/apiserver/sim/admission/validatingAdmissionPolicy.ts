@@ -17,13 +17,23 @@ export const validatingAdmissionPolicy: Plugin = {
     const { turn, kind } = attributes;
     const bindings = objectsUnder(turn, policyBindingKind.prefix) as PolicyBinding[];
     // No policy can stand in the way of its own removal, nor of a question about rights.
-    if (bindings.length === 0 || kind === policyKind || kind === policyBindingKind || kind.kind.endsWith('Review')) return ALLOWED;
+    if (
+      bindings.length === 0 ||
+      kind === policyKind ||
+      kind === policyBindingKind ||
+      kind.kind.endsWith('Review')
+    )
+      return ALLOWED;
     const found: Findings = { denials: [], warnings: [], annotations: {} };
     for (const policy of objectsUnder(turn, policyKind.prefix) as Policy[]) {
       const own = bindings.filter(({ spec }) => spec.policyName === policy.metadata.name);
-      if (own.length > 0 && matches(attributes, policy.spec.matchConstraints)) judge(attributes, policy, own, found);
+      if (own.length > 0 && matches(attributes, policy.spec.matchConstraints))
+        judge(attributes, policy, own, found);
     }
-    const { denials: [first], ...remarks } = found;
+    const {
+      denials: [first],
+      ...remarks
+    } = found;
     if (first === undefined) return remarks;
     const { message, reason = 'Invalid' } = first;
     const { refused } = forbid(attributes, message);
@@ -63,10 +73,16 @@ function matches(attributes: Attributes, matching: Matching | undefined): boolea
   );
 }
 
-function judge(attributes: Attributes, policy: Policy, bindings: readonly PolicyBinding[], found: Findings): void {
+function judge(
+  attributes: Attributes,
+  policy: Policy,
+  bindings: readonly PolicyBinding[],
+  found: Findings,
+): void {
   const { paramKind: wanted, failurePolicy } = policy.spec;
   const named = `ValidatingAdmissionPolicy '${policy.metadata.name}'`;
-  const kind = wanted && KINDS.find((one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind);
+  const kind =
+    wanted && KINDS.find((one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind);
   if (wanted !== undefined && kind === undefined) {
     const { apiVersion = '' } = wanted;
     const missing = `${groupOf(apiVersion) === '' ? '/' : ''}${apiVersion}, Kind=${wanted.kind}`;
@@ -86,23 +102,36 @@ function judge(attributes: Attributes, policy: Policy, bindings: readonly Policy
     for (const { message, reason, isError, index } of failures) {
       if (isError && failurePolicy === 'Ignore') continue;
       const actions = index === undefined ? ['Deny'] : validationActions;
-      if (actions.includes('Deny')) found.denials.push({ message: `${who} denied request: ${message}`, reason });
+      if (actions.includes('Deny'))
+        found.denials.push({ message: `${who} denied request: ${message}`, reason });
       if (actions.includes('Warn')) found.warnings.push(`Validation failed for ${who}: ${message}`);
       // An annotation cannot be written over, so the first one stays.
       if (actions.includes('Audit'))
         found.annotations[AUDITED] ??= JSON.stringify([
-          { message, policy: policyName, binding: metadata.name, expressionIndex: index, validationActions },
+          {
+            message,
+            policy: policyName,
+            binding: metadata.name,
+            expressionIndex: index,
+            validationActions,
+          },
         ]);
     }
   }
 }
 
 /** The policy is evaluated once for each; a text = what is wrong with the binding (CollectParams). */
-function paramsOf({ turn, namespace: own }: Attributes, kind: Kind | undefined, reference: PolicyBinding['spec']['paramRef']): readonly (KubeObject | null)[] | string {
+function paramsOf(
+  { turn, namespace: own }: Attributes,
+  kind: Kind | undefined,
+  reference: PolicyBinding['spec']['paramRef'],
+): readonly (KubeObject | null)[] | string {
   if (kind === undefined || reference === undefined) return [null];
   const { name, selector, namespace } = reference;
-  if (!kind.isNamespaced && namespace) return 'paramRef.namespace must not be provided for a cluster-scoped `paramKind`';
-  if (kind.isNamespaced && !namespace && !own) return 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources';
+  if (!kind.isNamespaced && namespace)
+    return 'paramRef.namespace must not be provided for a cluster-scoped `paramKind`';
+  if (kind.isNamespaced && !namespace && !own)
+    return 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources';
   const prefix = kind.isNamespaced ? `${kind.prefix}${namespace || own}/` : kind.prefix;
   const params = name
     ? [turn.state.cache.objects.get(prefix + name) ?? []].flat()
@@ -112,26 +141,38 @@ function paramsOf({ turn, namespace: own }: Attributes, kind: Kind | undefined, 
     : params;
 }
 
-function failuresOf(attributes: Attributes, policy: Policy, param: KubeObject | null, found: Findings): Failure[] {
+function failuresOf(
+  attributes: Attributes,
+  policy: Policy,
+  param: KubeObject | null,
+  found: Findings,
+): Failure[] {
   const met = areMet(attributes, policy.spec.matchConditions, param);
   if (met !== true) return met === false ? [] : [{ message: met, isError: true, index: 0 }];
   const { turn, flight, kind } = attributes;
   const { named, validations, annotations } = programsOf(policy);
   const seen = seenOf(attributes, param, kind.isNamespaced ? namespaceOf(turn, flight) : null);
   const { evaluate, isSpent } = cel().evaluatorFor(seen, named, BUDGET);
-  const failures = validations.flatMap(({ program, wording, expression, message, reason }, index): Failure[] => {
-    const { value, error } = evaluate(program);
-    if (error !== undefined) return [{ message: resultedIn(expression, error), isError: true, index }];
-    if (value === true) return [];
-    const worded = String(evaluate(wording).value ?? '').trim();
-    const isFit = worded.length <= LONGEST.message && !worded.includes('\n');
-    const told = (isFit && worded) || message?.trim() || `failed expression: ${expression?.trim()}`;
-    return [{ message: told, reason, index }];
-  });
+  const failures = validations.flatMap(
+    ({ program, wording, expression, message, reason }, index): Failure[] => {
+      const { value, error } = evaluate(program);
+      if (error !== undefined)
+        return [{ message: resultedIn(expression, error), isError: true, index }];
+      if (value === true) return [];
+      const worded = String(evaluate(wording).value ?? '').trim();
+      const isFit = worded.length <= LONGEST.message && !worded.includes('\n');
+      const told =
+        (isFit && worded) || message?.trim() || `failed expression: ${expression?.trim()}`;
+      return [{ message: told, reason, index }];
+    },
+  );
   for (const { key, program, valueExpression } of annotations) {
     const { value, error } = evaluate(program);
-    if (error !== undefined) failures.push({ message: resultedIn(valueExpression, error), isError: true });
-    const text = String(value ?? '').trim().slice(0, LONGEST.annotation);
+    if (error !== undefined)
+      failures.push({ message: resultedIn(valueExpression, error), isError: true });
+    const text = String(value ?? '')
+      .trim()
+      .slice(0, LONGEST.annotation);
     const name = `${policy.metadata.name}/${key}`;
     const earlier = found.annotations[name]?.split(', ') ?? [];
     if (text !== '') found.annotations[name] = [...new Set([...earlier, text])].join(', ');

@@ -3,7 +3,15 @@ import type { KubeObject, Status } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
 import { urlParts, type Webhook, type WebhookConfiguration } from '../../kinds/matchRules';
 import { mutatingWebhookKind, validatingWebhookKind } from '../../kinds/webhookKinds';
-import { type Address, backendOf, type CallOver, callPods, conductOf, endCall, unknownHost } from '../backends';
+import {
+  type Address,
+  backendOf,
+  type CallOver,
+  callPods,
+  conductOf,
+  endCall,
+  unknownHost,
+} from '../backends';
 import { objectsUnder } from '../cache';
 import { drawBelow } from '../draws';
 import { failure, forbidden } from '../status';
@@ -59,7 +67,10 @@ function call(attributes: Attributes, hook: Hook, index: number): Called {
 }
 
 /** A text = why there are none (ResolveEndpoint). */
-function addressesOf({ clientConfig }: Hook, backend: ReturnType<typeof backendOf> | undefined): readonly Address[] | string {
+function addressesOf(
+  { clientConfig }: Hook,
+  backend: ReturnType<typeof backendOf> | undefined,
+): readonly Address[] | string {
   if (backend === undefined) return unknownHost(urlParts(clientConfig.url ?? '').hostname);
   const { name, port } = clientConfig.service ?? {};
   const { service, portName, addresses } = backend;
@@ -82,9 +93,15 @@ function outcomeOf({ hook, conduct }: Called, error: string, place: string): Dec
   }
   if (hook.failurePolicy === 'Ignore') return { annotations: { [`failed-open.${place}`]: name } };
   const { url = '', service } = clientConfig;
-  const { host, path } = service ? { ...service, host: `${service.name}.${service.namespace}.svc:${service.port}` } : urlParts(url);
+  const { host, path } = service
+    ? { ...service, host: `${service.name}.${service.namespace}.svc:${service.port}` }
+    : urlParts(url);
   const message = `failed calling webhook "${name}": failed to call webhook: Post "https://${host}${path || '/'}?timeout=${timeoutSeconds}s": ${error}`;
-  return { refused: failure(500, 'InternalError', `Internal error occurred: ${message}`, { causes: [{ message }] }) };
+  return {
+    refused: failure(500, 'InternalError', `Internal error occurred: ${message}`, {
+      causes: [{ message }],
+    }),
+  };
 }
 
 interface Round {
@@ -105,10 +122,13 @@ export const mutatingAdmissionWebhook: Plugin<KubeObject | null, Round> = {
     const { memo, heard, object, isReinvoked } = attributes;
     if (memo === undefined) {
       const hooks = hooksOf(attributes, mutatingWebhookKind);
-      return hooks.length === 0 ? ALLOWED : callNext(attributes, { hooks, ran: [], outdated: [], object }, 0);
+      return hooks.length === 0
+        ? ALLOWED
+        : callNext(attributes, { hooks, ran: [], outdated: [], object }, 0);
     }
     // The second round begins, in which built-in plugins may have changed it too.
-    if (heard === undefined || memo.called === undefined) return callNext(attributes, changedTo(memo, object), 0);
+    if (heard === undefined || memo.called === undefined)
+      return callNext(attributes, changedTo(memo, object), 0);
     const { index, error } = heard.body as CallOver;
     const { hook, conduct } = memo.called;
     const place = `mutation.webhook.admission.k8s.io/round_${Number(isReinvoked)}_index_${index}`;
@@ -116,7 +136,11 @@ export const mutatingAdmissionWebhook: Plugin<KubeObject | null, Round> = {
     const patched = error === '' && !outcome.refused ? labelled(attributes, conduct.labels) : null;
     const round = changedTo(memo, patched ?? object);
     const ran = hook.reinvocationPolicy === 'IfNeeded' ? [...round.ran, hook] : round.ran;
-    const audited = { configuration: hook.configuration, webhook: hook.name, mutated: patched !== null };
+    const audited = {
+      configuration: hook.configuration,
+      webhook: hook.name,
+      mutated: patched !== null,
+    };
     return {
       ...outcome,
       annotations: { ...outcome.annotations, [place]: JSON.stringify(audited) },
@@ -127,7 +151,11 @@ export const mutatingAdmissionWebhook: Plugin<KubeObject | null, Round> = {
 };
 
 function changedTo(round: Round, object: KubeObject | null): Round {
-  return { ...round, object, outdated: isSameJson(round.object, object) ? round.outdated : round.ran };
+  return {
+    ...round,
+    object,
+    outdated: isSameJson(round.object, object) ? round.outdated : round.ran,
+  };
 }
 
 function callNext(attributes: Attributes, round: Round, from: number): Decision<Round> {
@@ -136,14 +164,18 @@ function callNext(attributes: Attributes, round: Round, from: number): Decision<
     const wanted = wants(hook, { ...attributes, object: round.object });
     if (wanted === false) continue;
     if (wanted !== true) return { refused: wanted };
-    return { memo: { ...round, called: call(attributes, hook, index) }, waits: { behind: waiterOf(attributes) } };
+    return {
+      memo: { ...round, called: call(attributes, hook, index) },
+      waits: { behind: waiterOf(attributes) },
+    };
   }
   return { memo: round };
 }
 
 /** null = nothing changes. */
 function labelled({ object, kind, subresource }: Attributes, added: Called['conduct']['labels']) {
-  if (object === null || added.every(([key, value]) => object.metadata?.labels?.[key] === value)) return null;
+  if (object === null || added.every(([key, value]) => object.metadata?.labels?.[key] === value))
+    return null;
   const labels = { ...object.metadata?.labels, ...Object.fromEntries(added) };
   const patched = { ...object, metadata: { ...object.metadata, labels } };
   return subresource === '' ? kind.defaulted(patched) : patched;

@@ -24,12 +24,18 @@ export function chosenBy({ caches }: Pick<Desk, 'caches'>, service: Service): Po
   return knownIn(caches, 'pods', service.metadata.namespace).filter((pod) => chooses(service, pod));
 }
 
-export function hearService({ type, object }: Change<Service>, desk: Pick<Desk, 'caches' | 'queue'>): void {
+export function hearService(
+  { type, object }: Change<Service>,
+  desk: Pick<Desk, 'caches' | 'queue'>,
+): void {
   if (type === 'deleted' || choosesPods(object)) desk.queue(keyOf(object));
 }
 
 /** GetServicesToUpdateOnPodChange. */
-export function hearPod({ type, object, before }: Change<Pod>, desk: Pick<Desk, 'caches' | 'queue'>): void {
+export function hearPod(
+  { type, object, before }: Change<Pod>,
+  desk: Pick<Desk, 'caches' | 'queue'>,
+): void {
   const shown = (pod: Pod) => [
     pod.metadata.deletionTimestamp,
     isReady(pod),

@@ -3,12 +3,39 @@ import { SortedMap } from '../../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../../kube/api';
 import type { Ask } from '../../../../kube/client/apiClient';
 import type { Change } from '../../../../kube/client/informer';
-import { type Endpoint, type EndpointPort, type EndpointSlice, SERVICE_NAME } from '../../../../kube/endpoints';
+import {
+  type Endpoint,
+  type EndpointPort,
+  type EndpointSlice,
+  SERVICE_NAME,
+} from '../../../../kube/endpoints';
 import type { Labels, Pod, Service } from '../../../../kube/types';
-import { aggregated, controllerOf, getting, known, knownIn, RESOURCES, referenceOf, updating } from '../owning';
+import {
+  aggregated,
+  controllerOf,
+  getting,
+  known,
+  knownIn,
+  RESOURCES,
+  referenceOf,
+  updating,
+} from '../owning';
 import { isReady } from '../pods';
 import { ask, controller, type Desk, fail, isTerminating, type Job, type Sync } from '../syncing';
-import { addressOf, choosesPods, chosenBy, hearPod, hearService, isListed, labelsFrom, portsOf, TRIGGER_TIME, type Triggers, triggered, whereabouts } from './backing';
+import {
+  addressOf,
+  choosesPods,
+  chosenBy,
+  hearPod,
+  hearService,
+  isListed,
+  labelsFrom,
+  portsOf,
+  TRIGGER_TIME,
+  type Triggers,
+  triggered,
+  whereabouts,
+} from './backing';
 
 interface Memory extends Triggers {
   /** By Service and by uid: the generation of a slice that it has written last (EndpointSliceTracker). */
@@ -105,7 +132,10 @@ interface Group {
 }
 
 function portsKey(ports: EndpointSlice['ports']): string {
-  return (ports ?? []).map((port) => canonicalJson({ name: '', ...port })).sort().join();
+  return (ports ?? [])
+    .map((port) => canonicalJson({ name: '', ...port }))
+    .sort()
+    .join();
 }
 
 function grouped({ caches, key }: Job<Memory>, service: Service, pods: readonly Pod[]) {
@@ -115,12 +145,16 @@ function grouped({ caches, key }: Job<Memory>, service: Service, pods: readonly 
     const { nodeName = '' } = pod.spec;
     const node = known(caches, 'nodes', nodeName);
     if (node === null && service.spec.publishNotReadyAddresses !== true) {
-      errors.push(`skipping Pod ${pod.metadata.name} for Service ${key}: Node ${nodeName} Not Found`);
+      errors.push(
+        `skipping Pod ${pod.metadata.name} for Service ${key}: Node ${nodeName} Not Found`,
+      );
       continue;
     }
     const ports = portsOf(pod, service).map((port) => ({ name: '', ...port }));
     const group = groups.get(portsKey(ports)) ?? { ports, endpoints: [] };
-    group.endpoints.push(endpointOf(pod, service, node?.metadata.labels?.['topology.kubernetes.io/zone']));
+    group.endpoints.push(
+      endpointOf(pod, service, node?.metadata.labels?.['topology.kubernetes.io/zone']),
+    );
     groups.set(portsKey(ports), group);
   }
   return { groups, errors };
@@ -136,7 +170,11 @@ function endpointOf(pod: Pod, service: Service, zone: string | undefined): Endpo
   };
   return {
     addresses: [addressOf(pod)],
-    conditions: { ready: publishNotReadyAddresses || (serving && !terminating), serving, terminating },
+    conditions: {
+      ready: publishNotReadyAddresses || (serving && !terminating),
+      serving,
+      terminating,
+    },
     ...whereabouts(pod, service),
     ...(zone && { zone }),
     ...(Object.keys(hints).length > 0 && { hints }),
@@ -179,7 +217,11 @@ export function packed(slices: readonly Packed[], wanted: readonly Endpoint[], m
 
 type Plan = Record<'create' | 'update' | 'delete', EndpointSlice[]>;
 
-function planned(service: Service, groups: ReadonlyMap<string, Group>, slices: readonly EndpointSlice[]): Plan {
+function planned(
+  service: Service,
+  groups: ReadonlyMap<string, Group>,
+  slices: readonly EndpointSlice[],
+): Plan {
   const { name, namespace, uid, deletionTimestamp } = service.metadata;
   const labels = { ...labelsFrom(service), [SERVICE_NAME]: name, [MANAGED_BY]: MANAGER };
   const fresh = { generateName: `${name}-`, namespace, ownerReferences: [referenceOf(service)] };
@@ -198,7 +240,10 @@ function planned(service: Service, groups: ReadonlyMap<string, Group>, slices: r
   const isRelabelled = ({ metadata }: EndpointSlice) => !isSameJson(metadata.labels, labels);
   for (const [key, { ports, endpoints: wanted }] of groups) {
     const alike = own.filter((one) => portsKey(one.ports) === key);
-    const given = alike.map((one) => ({ endpoints: [...(one.endpoints ?? [])], isChanged: isRelabelled(one) }));
+    const given = alike.map((one) => ({
+      endpoints: [...(one.endpoints ?? [])],
+      isChanged: isRelabelled(one),
+    }));
     packed(given, wanted, MOST).forEach(({ endpoints, isChanged }, i) => {
       const old = alike[i];
       if (old === undefined) added.push({ ports, endpoints });

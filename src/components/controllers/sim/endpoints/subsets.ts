@@ -8,7 +8,20 @@ import type { Pod, Service } from '../../../../kube/types';
 import { getting, known, RESOURCES, updating } from '../owning';
 import { isReady } from '../pods';
 import { ask, controller, fail, isTerminating, type Job, must, type Sync } from '../syncing';
-import { addressOf, choosesPods, chosenBy, hearPod, hearService, isListed, labelsFrom, portsOf, TRIGGER_TIME, type Triggers, triggered, whereabouts } from './backing';
+import {
+  addressOf,
+  choosesPods,
+  chosenBy,
+  hearPod,
+  hearService,
+  isListed,
+  labelsFrom,
+  portsOf,
+  TRIGGER_TIME,
+  type Triggers,
+  triggered,
+  whereabouts,
+} from './backing';
 
 interface Memory extends Triggers {
   /** Versions that it has written over: a cache that still has one is behind. */
