@@ -262,10 +262,10 @@ describe('an APIService', () => {
   it('says what is missing on the way to its pods, and its group gets 503 so long', () => {
     const cluster = register();
     const patch = (body: object) => () => cluster.ask('PATCH', `${SERVICES}/metrics`, body, MERGE);
+    cluster.untilTrue(() => reasonIn(cluster) === 'ServiceNotFound', 1);
+    serve(cluster, 'metrics', {}, { selector: null });
     const steps = {
-      ServiceNotFound: () => {},
-      ServicePortError: () =>
-        serve(cluster, 'metrics', {}, { selector: null, ports: [{ port: 80 }] }),
+      ServicePortError: patch({ spec: { ports: [{ port: 80 }] } }),
       EndpointsNotFound: patch({ spec: { ports: [{ port: 443 }] } }),
       MissingEndpoints: patch({ spec: { selector: { app: 'other' } } }),
       Passed: patch({ spec: { selector: { app: 'web' } } }),
@@ -296,6 +296,7 @@ describe('an APIService', () => {
   it('is local for what is built in, and for what is defined as long as it is', () => {
     const cluster = base.fork();
     const path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+    const paramKind = { apiVersion: 'example.org/v1', kind: 'Limit' };
     const versions = [
       { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
     ];
@@ -311,6 +312,11 @@ describe('an APIService', () => {
       'Local',
       'Local',
     ]);
+    // Such a kind can hold the params of a policy.
+    cluster.create('/apis/example.org/v1/limits', { ...paramKind, metadata: { name: 'few' } });
+    const validations = [{ expression: 'false', messageExpression: 'string(params.metadata.name)' }];
+    bind(cluster, 'p', { paramKind, validations }, { paramRef: { selector: {}, parameterNotFoundAction: 'Allow' } });
+    expect(write(cluster).message).toMatch(/denied request: few$/);
     cluster.ask('DELETE', `${path}/limits.example.org`);
     cluster.untilTrue(() => reasonIn(cluster, 'v1.example.org') === undefined, 10);
   });

@@ -1,14 +1,15 @@
 import { isSameJson } from '../../../kernel/json';
 import { type ApiRequest, pathOf } from '../../../kube/api';
+import type { Micros } from '../../../kernel/types';
 import { wake } from '../../../kube/daemon';
 import { SERVICE_NAME } from '../../../kube/endpoints';
 import { timestamp } from '../../../kube/time';
 import type { Condition, KubeObject } from '../../../kube/types';
-import { KINDS } from '../kinds';
+import { VERSIONS } from '../kinds';
 import { definitionKind } from '../kinds/definitionKind';
 import type { ApiService, ServiceReference } from '../kinds/matchRules';
 import { apiServiceKind, availabilityOf, LOCAL } from '../kinds/webhookKinds';
-import type { ApiServerState, CacheChange, InFlight, Reply, Verdict } from '../types';
+import type { CacheChange, InFlight, Reply, Verdict } from '../types';
 import {
   backendOf,
   type CallOver,
@@ -64,10 +65,10 @@ function localOne(apiVersion: string, managed: 'onstart' | 'true') {
 }
 
 /** Those of the built-in groups are seen to at a start, and never again. */
-export function builtInApiServices({ isServing, epoch }: ApiServerState) {
+export function builtInApiServices(epoch: Micros) {
   const status = { conditions: [{ ...LOCAL, lastTransitionTime: timestamp(epoch, 0) }] };
-  return Object.keys(isServing ? {} : PRIORITIES)
-    .filter((served) => KINDS.some(({ apiVersion }) => apiVersion === served))
+  return Object.keys(PRIORITIES)
+    .filter((served) => VERSIONS.some(({ apiVersion }) => apiVersion === served))
     .map((served) => ({ ...localOne(served, 'onstart'), status }));
 }
 

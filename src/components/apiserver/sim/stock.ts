@@ -6,6 +6,7 @@ import { KINDS } from '../kinds';
 import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState } from '../types';
+import { BOOTSTRAP_POLICY, reconciled } from './access/bootstrapRoles';
 import { builtInApiServices } from './aggregator';
 import { drawUid } from './draws';
 import { askEtcd, type ServerTurn, writing } from './etcd';
@@ -28,8 +29,13 @@ interface Wanted {
 }
 
 /** Asked at each start, and each minute while `isServing`. */
-function stocksOf(state: ApiServerState): readonly Stock[] {
-  return [{ objects: FLOW_OBJECTS, mended: keptUp }, { objects: builtInApiServices(state) }];
+function stocksOf({ options, isServing, epoch }: ApiServerState): readonly Stock[] {
+  // Roles are seen to only at a start: a binding that is deleted stays away until the next.
+  const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
+  return [
+    { objects: hasRoles ? BOOTSTRAP_POLICY : [], mended: reconciled },
+    { objects: FLOW_OBJECTS, mended: keptUp }, { objects: isServing ? [] : builtInApiServices(epoch) },
+  ];
 }
 
 /** etcd's --max-txn-ops. */

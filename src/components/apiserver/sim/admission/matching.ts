@@ -2,7 +2,9 @@ import { selects } from '../../../../kube/labelSelectors';
 import type { KubeObject } from '../../../../kube/types';
 import { cel, conditionOf } from '../../cel';
 import type { Seen } from '../../cel/programs';
-import { KINDS } from '../../kinds';
+import { VERSIONS } from '../../kinds';
+import type { Kind } from '../../kinds/kind';
+import { customKinds } from '../definitions';
 import type { Matching, Named, Rule } from '../../kinds/matchRules';
 import { accountUser } from '../access/authentication';
 import { decide, isGranted, reasonOf } from '../access/authorization';
@@ -15,15 +17,23 @@ function partsOf(apiVersion: string) {
   return { group: groupOf(apiVersion), version: apiVersion.slice(apiVersion.indexOf('/') + 1) };
 }
 
-function fits(rule: Rule, apiVersion: string, { kind, operation, subresource, name }: Attributes) {
-  const among = (list: readonly string[] | undefined, value: string) =>
-    list?.some((one) => one === '*' || one === value);
+export function servedKinds({ turn }: Attributes): Kind[] {
+  return [...VERSIONS, ...customKinds(turn)];
+}
+
+function among(list: readonly string[] | undefined, value: string) {
+  return list?.some((one) => one === '*' || one === value);
+}
+
+function names({ apiGroups, apiVersions }: Rule, { apiVersion }: Kind) {
   const { group, version } = partsOf(apiVersion);
+  return among(apiGroups, group) && among(apiVersions, version);
+}
+
+function fits(rule: Rule, { kind, operation, subresource, name }: Attributes) {
   return (
     rule.scope !== (kind.isNamespaced ? 'Cluster' : 'Namespaced') &&
     among(rule.operations, operation) &&
-    among(rule.apiGroups, group) &&
-    among(rule.apiVersions, version) &&
     (!rule.resourceNames?.length || rule.resourceNames.includes(name)) &&
     rule.resources?.some((one) => {
       const [resource = '', sub = ''] = one.split('/');
@@ -38,10 +48,12 @@ export function isRuled(
   rules: readonly Rule[] = [],
 ) {
   const { kind } = attributes;
-  // What lies in the same place of etcd is the same resource.
-  const alike =
-    matchPolicy === 'Exact' ? [kind] : KINDS.filter(({ prefix }) => prefix === kind.prefix);
-  return rules.some((rule) => alike.some(({ apiVersion }) => fits(rule, apiVersion, attributes)));
+  return rules.some((rule) => {
+    if (!fits(rule, attributes)) return false;
+    if (names(rule, kind)) return true;
+    // What lies in the same place of etcd is the same resource.
+    return matchPolicy !== 'Exact' && servedKinds(attributes).some((one) => one.prefix === kind.prefix && names(rule, one));
+  });
 }
 
 export function isSelected(

@@ -1,13 +1,12 @@
 import { selects } from '../../../../kube/labelSelectors';
 import type { KubeObject } from '../../../../kube/types';
 import { cel, programsOf } from '../../cel';
-import { KINDS } from '../../kinds';
 import type { Kind } from '../../kinds/kind';
 import type { Matching, Policy, PolicyBinding } from '../../kinds/matchRules';
 import { policyBindingKind, policyKind } from '../../kinds/webhookKinds';
 import { objectsUnder } from '../cache';
 import { groupOf } from '../status';
-import { areMet, isRuled, isSelected, resultedIn, SPENT, seenOf } from './matching';
+import { areMet, isRuled, isSelected, resultedIn, SPENT, seenOf, servedKinds } from './matching';
 import { ALLOWED, type Attributes, forbid, namespaceOf, type Plugin } from './plugin';
 
 /** Rules in CEL that the server evaluates itself; a policy counts once it is bound (apiserver pkg/admission/plugin/policy). */
@@ -82,7 +81,7 @@ function judge(
   const { paramKind: wanted, failurePolicy } = policy.spec;
   const named = `ValidatingAdmissionPolicy '${policy.metadata.name}'`;
   const kind =
-    wanted && KINDS.find((one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind);
+    wanted && servedKinds(attributes).find((one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind);
   if (wanted !== undefined && kind === undefined) {
     const { apiVersion = '' } = wanted;
     const missing = `${groupOf(apiVersion) === '' ? '/' : ''}${apiVersion}, Kind=${wanted.kind}`;
