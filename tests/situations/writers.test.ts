@@ -13,13 +13,17 @@ test('B1-17: kubectl apply knows ports by their number alone, and loses one of t
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name: 'game' },
-    spec: { ports: protocols.map((protocol) => ({ name: protocol.toLowerCase(), port: 31337, protocol })) },
+    spec: {
+      ports: protocols.map((protocol) => ({ name: protocol.toLowerCase(), port: 31337, protocol })),
+    },
   });
   const both = service('TCP', 'UDP');
   const after = (write: (cluster: KubeCluster) => unknown, from = applied) => {
     const cluster = from.fork();
     write(cluster);
-    return (cluster.ask('GET', `${path}/game`).body as Service).spec.ports?.map(({ protocol }) => protocol);
+    return (cluster.ask('GET', `${path}/game`).body as Service).spec.ports?.map(
+      ({ protocol }) => protocol,
+    );
   };
   const applied = base.fork();
   applied.type({ do: 'apply', objects: [service('UDP')] });
@@ -40,16 +44,21 @@ test('B1-18: an old copy is refused; a new one is taken, and so is a patch', () 
     cluster.for(1);
     return cluster.ask('GET', path).body as Deployment;
   };
-  const send = (copy: Deployment) => cluster.ask('PUT', path, { ...copy, spec: { ...copy.spec, minReadySeconds: 5 } });
-  const patch = (to: string, spec: object) => cluster.ask('PATCH', to, { spec }, { 'content-type': 'application/merge-patch+json' });
+  const send = (copy: Deployment) =>
+    cluster.ask('PUT', path, { ...copy, spec: { ...copy.spec, minReadySeconds: 5 } });
+  const patch = (to: string, spec: object) =>
+    cluster.ask('PATCH', to, { spec }, { 'content-type': 'application/merge-patch+json' });
   cluster.type({ do: 'apply', objects: [web(1)] });
   const old = read();
   patch(`${path}/scale`, { replicas: 2 });
   expect(send(old).body).toMatchObject({
     code: 409,
     reason: 'Conflict',
-    message: 'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again',
+    message:
+      'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again',
   });
   expect(send(read()).body).toMatchObject({ spec: { replicas: 2, minReadySeconds: 5 } });
-  expect(patch(path, { minReadySeconds: 6 }).body).toMatchObject({ spec: { replicas: 2, minReadySeconds: 6 } });
+  expect(patch(path, { minReadySeconds: 6 }).body).toMatchObject({
+    spec: { replicas: 2, minReadySeconds: 6 },
+  });
 });

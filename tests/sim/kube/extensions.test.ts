@@ -314,8 +314,15 @@ describe('an APIService', () => {
     ]);
     // Such a kind can hold the params of a policy.
     cluster.create('/apis/example.org/v1/limits', { ...paramKind, metadata: { name: 'few' } });
-    const validations = [{ expression: 'false', messageExpression: 'string(params.metadata.name)' }];
-    bind(cluster, 'p', { paramKind, validations }, { paramRef: { selector: {}, parameterNotFoundAction: 'Allow' } });
+    const validations = [
+      { expression: 'false', messageExpression: 'string(params.metadata.name)' },
+    ];
+    bind(
+      cluster,
+      'p',
+      { paramKind, validations },
+      { paramRef: { selector: {}, parameterNotFoundAction: 'Allow' } },
+    );
     expect(write(cluster).message).toMatch(/denied request: few$/);
     cluster.ask('DELETE', `${path}/limits.example.org`);
     cluster.untilTrue(() => reasonIn(cluster, 'v1.example.org') === undefined, 10);

@@ -1,6 +1,6 @@
 import { isSameJson } from '../../../kernel/json';
-import { type ApiRequest, pathOf } from '../../../kube/api';
 import type { Micros } from '../../../kernel/types';
+import { type ApiRequest, pathOf } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import { SERVICE_NAME } from '../../../kube/endpoints';
 import { timestamp } from '../../../kube/time';

@@ -34,7 +34,8 @@ function stocksOf({ options, isServing, epoch }: ApiServerState): readonly Stock
   const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
   return [
     { objects: hasRoles ? BOOTSTRAP_POLICY : [], mended: reconciled },
-    { objects: FLOW_OBJECTS, mended: keptUp }, { objects: isServing ? [] : builtInApiServices(epoch) },
+    { objects: FLOW_OBJECTS, mended: keptUp },
+    { objects: isServing ? [] : builtInApiServices(epoch) },
   ];
 }
 

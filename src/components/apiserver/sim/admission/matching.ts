@@ -4,10 +4,10 @@ import { cel, conditionOf } from '../../cel';
 import type { Seen } from '../../cel/programs';
 import { VERSIONS } from '../../kinds';
 import type { Kind } from '../../kinds/kind';
-import { customKinds } from '../definitions';
 import type { Matching, Named, Rule } from '../../kinds/matchRules';
 import { accountUser } from '../access/authentication';
 import { decide, isGranted, reasonOf } from '../access/authorization';
+import { customKinds } from '../definitions';
 import { groupOf } from '../status';
 import { type Attributes, namespaceOf } from './plugin';
 
@@ -52,7 +52,10 @@ export function isRuled(
     if (!fits(rule, attributes)) return false;
     if (names(rule, kind)) return true;
     // What lies in the same place of etcd is the same resource.
-    return matchPolicy !== 'Exact' && servedKinds(attributes).some((one) => one.prefix === kind.prefix && names(rule, one));
+    return (
+      matchPolicy !== 'Exact' &&
+      servedKinds(attributes).some((one) => one.prefix === kind.prefix && names(rule, one))
+    );
   });
 }
 

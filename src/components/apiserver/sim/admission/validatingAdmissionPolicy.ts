@@ -81,7 +81,10 @@ function judge(
   const { paramKind: wanted, failurePolicy } = policy.spec;
   const named = `ValidatingAdmissionPolicy '${policy.metadata.name}'`;
   const kind =
-    wanted && servedKinds(attributes).find((one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind);
+    wanted &&
+    servedKinds(attributes).find(
+      (one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind,
+    );
   if (wanted !== undefined && kind === undefined) {
     const { apiVersion = '' } = wanted;
     const missing = `${groupOf(apiVersion) === '' ? '/' : ''}${apiVersion}, Kind=${wanted.kind}`;
