@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
+import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
 import type { Parts, Watched } from '../../src/components/contract';
+import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import { COMPONENTS } from '../../src/components/list';
 import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
 import { clusterOf, kubernetes, cluster as schema } from '../../src/components/schema';
@@ -14,7 +15,9 @@ import type { RunInput, Scenario } from '../../src/scenario/types';
 const fetched = await Promise.all(
   COMPONENTS.map(async ({ isIn, part }) => ({ isIn, part: await part() })),
 );
-await Promise.all([fetchCel(), fetchAdmissionCel()]);
+await fetchCel();
+await fetchAdmissionCel();
+await fetchYaml();
 
 export function partsFor(cluster: ClusterSpec): Parts {
   const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

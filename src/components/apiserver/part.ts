@@ -7,6 +7,7 @@ import { fetchAdmissionCel } from './cel';
 import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
+import { fetchYaml } from './sim/bodyText';
 import { NO_CACHE } from './sim/cache';
 import { NO_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
@@ -27,9 +28,11 @@ export const apiserver: SimPart = {
       }),
       starts: true,
     })),
-  // A request names the group in its path, a manifest in its version.
   prepare: async (written) => {
-    if (JSON.stringify(written).includes('admissionregistration')) await fetchAdmissionCel();
+    const text = JSON.stringify(written);
+    // A request names the group in its path, a manifest in its version.
+    if (text.includes('admissionregistration')) await fetchAdmissionCel();
+    if (/application\/(apply-patch\+)?yaml/.test(text)) await fetchYaml();
   },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {

@@ -85,6 +85,7 @@ import type {
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
+| 'pod' | 'includeTerminating' | 'max' | 'existing' | 'newEndpoints'
   | 'claim'
   | 'volume'
   | 'volumes'

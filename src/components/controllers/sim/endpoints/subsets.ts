@@ -34,6 +34,7 @@ const SIGNATURE = 'endpoint-controller';
 /** Keeps one Endpoints object for each Service, under its name (pkg/controller/endpoint). */
 export const endpointsController = controller<Memory>({
   name: 'endpoints-controller',
+  account: SIGNATURE,
   signs: SIGNATURE,
   workers: 5,
   retries: 15,
