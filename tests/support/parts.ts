@@ -1,7 +1,7 @@
 import * as v from 'valibot';
+import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
 import type { Parts, Watched } from '../../src/components/contract';
-import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import { COMPONENTS } from '../../src/components/list';
 import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
 import { clusterOf, kubernetes, cluster as schema } from '../../src/components/schema';

@@ -85,7 +85,11 @@ import type {
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
-| 'pod' | 'includeTerminating' | 'max' | 'existing' | 'newEndpoints'
+  | 'pod'
+  | 'includeTerminating'
+  | 'max'
+  | 'existing'
+  | 'newEndpoints'
   | 'claim'
   | 'volume'
   | 'volumes'
