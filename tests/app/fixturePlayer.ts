@@ -153,6 +153,7 @@ export class FixturePlayer implements Player {
       etcdKey: null,
       kubeObject: null,
       apiAnswers: [],
+      auditLog: [],
       etcdReached: null,
       explain: null,
       notes: [],

@@ -19,6 +19,9 @@ export const apiserverNames: Names = {
     'PodCall',
     'PodReply',
     'replied',
+    'audited',
+    'enqueued',
+    'turnedAway',
   ],
   lanes: { api: { en: 'api', ko: 'api' } },
   // Of etcd's own doings the roles are enough.

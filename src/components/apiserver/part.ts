@@ -9,6 +9,7 @@ import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
 import { fetchYaml } from './sim/bodyText';
 import { NO_CACHE } from './sim/cache';
+import { NO_FAIRNESS } from './sim/fairness';
 import { NO_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
 import type { ApiServerState, Machine } from './types';
@@ -78,6 +79,9 @@ function stateOf(
     compactor: { time: 0, revision: 0 },
     founded: 0,
     stocking: 0,
+    masterLease: 0,
+    unseen: [],
+    fairness: NO_FAIRNESS,
     isServing: false,
   };
 }
