@@ -1,7 +1,7 @@
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
-import type { PodCall } from '../kube/endpoints';
 import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from '../kube/api';
+import type { PodCall } from '../kube/endpoints';
 import type { Pod } from '../kube/types';
 import type { Described, FlightWords } from './contract';
 import { short } from './explanation';

@@ -8,9 +8,9 @@ import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
 import { type AuditPolicy, changed, type FlagChanges } from '../commandLine';
 import type { ApiServerState, EtcdCall } from '../types';
+import { advertise, advertised } from './advertising';
 import { check, checkAll, checkChanged } from './aggregator';
 import { type CallOver, hearPod } from './backends';
-import { advertise, advertised } from './advertising';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
 import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
