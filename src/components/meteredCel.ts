@@ -79,6 +79,12 @@ function spendOn(value: unknown, isDeep: boolean): void {
   }
 }
 
+/** The library makes a text of a key, whatever it is. */
+function isKeyIn(user: ASTNode, node: ASTNode): boolean {
+  if (user.op === 'map') return user.args.some(([key]) => key === node);
+  return (user.op === '[]' || user.op === '[?]') && user.args[1] === node;
+}
+
 /** What the library hands to a macro; it declares no types for them. */
 interface Evaluator {
   run(node: ASTNode, scope: Scope): unknown;
@@ -133,7 +139,8 @@ function meter(evaluator: Evaluator): void {
     try {
       const value = run(node, scope);
       const called = calledBy(user);
-      if (READING.has(user.op)) spendOn(value, true);
+      if (READING.has(user.op) || (typeof value === 'object' && isKeyIn(user, node)))
+        spendOn(value, true);
       else if (called !== '' && !MACROS.includes(called)) spendOn(value, false);
       return value;
     } catch (error) {

@@ -354,18 +354,23 @@ export function isWatch({ path }: ApiRequest): boolean {
 }
 
 /** The server says it in plain text, and the client makes a Status of it (NewGenericServerResponse). */
-const TOO_MANY = {
-  kind: 'Status',
-  reason: 'TooManyRequests',
-  message: 'the server has received too many requests and has asked us to try again later',
-  code: 429,
+const GENERIC: Readonly<Record<number, Pick<Status, 'reason' | 'message'>>> = {
+  429: {
+    reason: 'TooManyRequests',
+    message: 'the server has received too many requests and has asked us to try again later',
+  },
+  503: {
+    reason: 'ServiceUnavailable',
+    message: 'the server is currently unable to handle the request',
+  },
 };
 
 function answerOf(
   { what, request }: Call,
   { code, body: said, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
 ): Answer {
-  const body = code === 429 && typeof said === 'string' ? TOO_MANY : said;
+  const body =
+    typeof said === 'string' && code in GENERIC ? { kind: 'Status', ...GENERIC[code], code } : said;
   const error = code < 400 ? '' : ((body as Status | null)?.message ?? String(body));
   return { what, request, code, body, error, warnings };
 }

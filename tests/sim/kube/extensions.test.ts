@@ -142,10 +142,13 @@ describe('as the real server', () => {
   });
 });
 
-it('ends an expression that would fill the memory', () => {
-  const growing = ".map(a, a.replace('', a))".repeat(9);
+it.each([
+  ['a text that grows', `['abc']${".map(a, a.replace('', a))".repeat(9)} == []`],
+  ['a key that grows', `[1]${'.map(a, [a, a])'.repeat(30)}.all(a, object.data[a] == '')`],
+  ['a long duration', `duration('${'1'.repeat(5000)}') > duration('1s')`],
+])('ends an expression with %s, even where its error would be passed over', (_, expression) => {
   const cluster = base.fork();
-  bind(cluster, 'p', { validations: [{ expression: `['abc']${growing} == [] || true` }] });
+  bind(cluster, 'p', { validations: [{ expression: `${expression} || true` }] });
   expect(write(cluster).message).toMatch(/cost (limit|budget)/);
 });
 

@@ -56,12 +56,16 @@ function order<T>(a: T, b: T): bigint {
   return a < b ? -1n : a > b ? 1n : 0n;
 }
 
+/** Steps for taking a text apart, and again for finding that it cannot be. */
+const READING = 50;
+
 /** Whether it can be read. */
 function succeeds<A extends unknown[]>(read: (...given: A) => unknown) {
   return (...given: A) => {
     try {
       return read(...given) !== undefined;
     } catch {
+      spend(READING);
       return false;
     }
   };
@@ -229,6 +233,7 @@ class CIDR {
 }
 
 function ip(text: string): IP {
+  spend(READING + text.length);
   const isV6 = text.includes(':');
   const [head = [], tail, more] = text
     .split('::')

@@ -32,12 +32,16 @@ export function meaningOf(node: ASTNode): Meaning | null {
         : { check: (checker, _, usual) => usual() && checker.getType('map') };
     case 'call': {
       const [name, [field, more]] = node.args;
-      return name === 'has' && field !== undefined && more === undefined ? presence(field) : null;
+      if (field === undefined || more !== undefined) return null;
+      return name === 'has' ? presence(field) : name === 'duration' ? duration(field) : null;
     }
     case 'rcall': {
       const [name, receiver, operands] = node.args;
       if (operands.length === 2 && /^opt(Flat)?Map$/.test(name))
         return optionalMap(name, receiver, operands);
+      // The library would ask the machine for its own zone, and runs would differ.
+      if (name === 'getDayOfYear' || (/^get[DFHMS]/.test(name) && operands.length > 0))
+        throw wrong('Orrery: time zones and getDayOfYear are not modelled', node);
       const fold = FOLDS.get(name);
       const most = name.startsWith('transform') ? 4 : 3;
       return fold && operands.length >= 3 && operands.length <= most
@@ -74,6 +78,17 @@ function presence(field: ASTNode): Meaning {
       return value instanceof Map
         ? value.has(name)
         : value?.constructor === Object && Object.hasOwn(value, name);
+    },
+  };
+}
+
+/** The library's time for reading one grows with the cube of its length. */
+function duration(operand: ASTNode): Meaning {
+  return {
+    evaluate: (evaluator, scope, usual) => {
+      const text = evaluator.run(operand, scope);
+      if (typeof text === 'string') spend(text.length ** 3 / 64);
+      return usual([text]);
     },
   };
 }

@@ -92,20 +92,23 @@ export function stepsOf(pattern: string): Step[] {
   const tokens = (pattern.match(TOKEN) ?? []).reverse();
   const group = (outer: string, depth: number): Step[] => {
     let flags = outer;
-    let earlier: Step[] | null = null;
+    const earlier: Step[] = [];
+    /** Behind each alternative but the last: the step that leads past all others. */
+    const exits: number[] = [];
     let steps: Step[] = [];
     for (;;) {
-      if (steps.length + (earlier?.length ?? 0) > MOST.steps || depth > MOST.depth)
+      if (steps.length + earlier.length > MOST.steps || depth > MOST.depth)
         refuse('expression too large', pattern);
       const token = tokens.pop() ?? '';
       if (token === '' && depth > 0) refuse('missing closing )', pattern);
       if (token === ')' && depth === 0) refuse('unexpected )', pattern);
       if (REPEAT.test(token)) refuse('missing argument to repetition operator', token);
-      if (token === '' || token === ')' || token === '|') {
-        if (earlier !== null)
-          steps = [[1, earlier.length + 2], ...earlier, [steps.length + 1], ...steps];
-        if (token !== '|') return steps;
-        earlier = steps;
+      if (token === '' || token === ')') {
+        for (const at of exits) earlier[at] = [earlier.length + steps.length - at];
+        return [...earlier, ...steps];
+      }
+      if (token === '|') {
+        exits.push(earlier.push([1, steps.length + 2], ...steps, []) - 1);
         steps = [];
       } else if (/^\(.+\)$/.test(token)) flags = flagsAfter(flags, token);
       else {
@@ -123,9 +126,10 @@ export function stepsOf(pattern: string): Step[] {
 
 /** From left to right; `most` below 0 = all. */
 export function findAll(text: string, pattern: string, most: number): string[] {
-  spend(pattern.length);
+  // One that is refused may have come to its full size; what another has not needed it gets back.
+  spend(8 * pattern.length + MOST.steps);
   const steps = stepsOf(pattern);
-  spend(steps.length / 4);
+  spend(steps.length - MOST.steps);
   const found: string[] = [];
   const tried = new Set<number>();
   let last = -1;

@@ -87,7 +87,7 @@ export function scaled(
 
 /** Younger kinds let no metadata at all come with a status. */
 export function writesStatusAlone({ apiVersion }: Kind): boolean {
-  return apiVersion.includes('.') && !apiVersion.startsWith('networking.k8s.io/');
+  return apiVersion.includes('.') && !/^(networking|apiextensions)\.k8s\.io\//.test(apiVersion);
 }
 
 /** Nothing but the status, and what of the metadata its writers need. */
