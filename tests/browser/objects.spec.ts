@@ -90,3 +90,18 @@ test('a manifest that is written by hand is applied; what is no YAML says so in 
   await page.keyboard.press('ArrowLeft');
   await expect(page.locator('.last-line')).toContainText('deployment.apps/shop created');
 });
+
+test('an API server is restarted from its card with a bad flag, and says why it stays down', async ({
+  page,
+}) => {
+  await open(page, '#/s/replicas-heal?t=12s&mode=explore');
+  await page.locator('.cluster-drawing [data-entity="apiserver/apiserver"]').first().click();
+  await page.locator('[data-fold=options] > summary').click();
+  await page.getByLabel('--authorization-mode').fill('Foo');
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'Restart with these' }).click();
+  await expect(page.locator('.setting.edited')).toHaveCount(0);
+  await ready(page);
+  await page.evaluate(() => window.orrery?.seek({ at: 14e6 }));
+  await expect(page.locator('.server-failure')).toContainText('"Foo" is not a valid mode');
+});

@@ -29,6 +29,7 @@ export default function ApiServerCard({ id }: { id: string }) {
           )}
           <section>
             <Fields
+              isWide
               rows={[
                 { name: 'etcd', value: server.endpoint, to: `etcd/${server.endpoint}` },
                 { name: words.revision, value: String(server.revision) },

@@ -53,13 +53,13 @@ function Fold({
 /** `action` null = there is nothing to do yet. */
 function Deed(props: {
   action: Action | null;
-  label: string;
+  /** Of its button; absent = the children have one. */
+  label?: string;
   onDone?: () => void;
   children?: ReactNode;
 }) {
   const { action, label, onDone, children } = props;
   const { session } = useOrrery();
-  const obstacle = useOrreryState(obstacleToActing);
   return (
     <form
       onSubmit={(event) => {
@@ -68,15 +68,23 @@ function Deed(props: {
       }}
     >
       {children}
-      <footer>
-        <button type="submit" className="btn" disabled={action === null || obstacle !== 'none'}>
-          {label}
-        </button>
-      </footer>
+      {label !== undefined && <Submit label={label} isIdle={action === null} />}
     </form>
   );
 }
 
+function Submit({ label, isIdle = false }: { label: string; isIdle?: boolean }) {
+  const obstacle = useOrreryState(obstacleToActing);
+  return (
+    <footer>
+      <button type="submit" className="btn" disabled={isIdle || obstacle !== 'none'}>
+        {label}
+      </button>
+    </footer>
+  );
+}
+
+/** The list is long, so the button comes to each flag that is changed. */
 export function Options({ server: { name: target, machine } }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const words = settingsTexts[lang];
@@ -89,7 +97,6 @@ export function Options({ server: { name: target, machine } }: Props) {
     <Fold name="options">
       <Deed
         action={edited.length === 0 ? null : { do: 'flags', target, set }}
-        label={words.restartWith}
         onDone={() => setTyped({})}
       >
         <p>{words.empty}</p>
@@ -112,6 +119,7 @@ export function Options({ server: { name: target, machine } }: Props) {
               <p id={id + name}>
                 {does[lang]} {ignored?.is(draft) && <em>{ignored[lang]}</em>}
               </p>
+              {edited.includes(name) && <Submit label={words.restartWith} />}
             </div>
           );
         })}
@@ -139,7 +147,7 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
           maxLength={20_000}
           spellCheck={false}
           autoCapitalize="off"
-          placeholder={'token,user,uid,"group1,group2"'}
+          placeholder={'token,user,uid,"dev,ops"'}
           value={file ?? machine.tokens ?? ''}
           onChange={(event) => setFile(event.target.value)}
         />
