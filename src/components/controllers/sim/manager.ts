@@ -14,6 +14,7 @@ import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
+import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
 import { ephemeralVolumeController } from './ephemeral';
@@ -46,6 +47,7 @@ import { taintEvictionController } from './tainteviction';
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  daemonSetController,
   nodeLifecycleController,
   taintEvictionController,
   garbageCollector,

@@ -7,6 +7,8 @@ import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
+  ControllerRevision,
+  DaemonSet,
   Deployment,
   KubeObject,
   LabelSelector,
@@ -28,6 +30,8 @@ interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
   readonly deployments: Deployment;
+  readonly daemonsets: DaemonSet;
+  readonly controllerrevisions: ControllerRevision;
   readonly nodes: Node;
   readonly leases: Lease;
   readonly namespaces: Namespace;
@@ -47,6 +51,8 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
+  daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
+  controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
   leases: {
     apiVersion: 'coordination.k8s.io/v1',
