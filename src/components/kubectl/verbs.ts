@@ -15,6 +15,7 @@ import {
   verb,
 } from '../verb';
 import { manifests, speaker } from './schema';
+import { flagsOf, lineOf, STDIN } from './typedLine';
 import type { KubectlBody, Manifest, Named, Order, Speaker } from './types';
 
 /** What is done to a Kubernetes cluster from outside: through its API server, as everybody does it. */
@@ -53,62 +54,6 @@ function lowered(headers: Ask['headers'] = {}): Record<string, string> {
   return Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]),
   );
-}
-
-/** What errors call what is typed in and no file. */
-const STDIN = 'STDIN';
-
-/** A command as one would type it. */
-export function lineOf(order: Order): string {
-  const { token, anonymous, user = anonymous && 'nobody', as, asGroups = [] } = order.by ?? {};
-  const flags = [
-    ...Object.entries({ token, user, as }),
-    ...asGroups.map((one) => ['as-group', one]),
-  ];
-  const given = flags.flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`));
-  return [taskOf(order), ...given].join(' ');
-}
-
-function taskOf(order: Order): string {
-  switch (order.verb) {
-    case 'apply':
-      return `kubectl apply ${flagsOf(order)}-f ${order.file === STDIN ? '-' : order.file}`;
-    case 'cordon':
-    case 'uncordon':
-      return `kubectl ${order.verb} ${order.node}`;
-    case 'label':
-    case 'taint':
-      return `kubectl ${order.verb} node ${order.node} ${order.changes.join(' ')}`;
-    case 'scale':
-      return `kubectl scale ${wordsOf(order.object)} --replicas=${order.replicas}`;
-    case 'delete': {
-      const { gracePeriod } = order;
-      const grace = gracePeriod === null ? '' : ` --grace-period=${gracePeriod}`;
-      return `kubectl delete ${wordsOf(order.object)}${grace}${gracePeriod === 0 ? ' --force' : ''}`;
-    }
-  }
-}
-
-function flagsOf({
-  serverSide,
-  manager,
-  force,
-}: Pick<Extract<Order, { verb: 'apply' }>, 'serverSide' | 'manager' | 'force'>) {
-  const flags = [
-    serverSide && 'server-side',
-    manager && `field-manager=${manager}`,
-    force && 'force-conflicts',
-  ];
-  return flags.map((flag) => (flag ? `--${flag} ` : '')).join('');
-}
-
-function wordsOf({ type, name, namespace, selector, first }: Named): string {
-  const within = namespace === 'default' ? '' : ` -n ${namespace}`;
-  if (name !== '') return `${type} ${name}${within}`;
-  const chosen = selector === '' ? '' : ` -l ${selector}`;
-  return first === null
-    ? `${type}${selector === '' ? ' --all' : chosen}${within}`
-    : `$(kubectl get ${type}${chosen}${within} -o name | head -${first})${within}`;
 }
 
 /** Which objects a command is about. */
@@ -285,6 +230,54 @@ const scale = verb('scale', {
           }),
         );
     }),
+});
+
+const FILE = 'write the name of a file such as ann.yaml';
+const file = v.pipe(v.string(FILE), v.regex(/^\w[\w.-]{0,62}$/, FILE));
+
+const save = verb('save', {
+  on: 'kubernetes',
+  about: 'kubectl get -o yaml: reads one object into a file, with its resourceVersion.',
+  example: { object: 'deployment/web', file: 'ann.yaml' },
+  fields: {
+    object: v.pipe(named.object, v.regex(/\//, 'write TYPE/NAME, such as deployment/web')),
+    namespace: named.namespace,
+    file,
+    by: speaker,
+  },
+  direct: (action) =>
+    run(
+      { verb: 'save', object: namedBy({ ...action, ...NOTHING_CHOSEN }), file: action.file },
+      action.by,
+    ),
+  words: {
+    en: (action) => `read ${action.object} into ${action.file}`,
+    ko: (action) => `${action.file}에 ${action.object} 받기`,
+  },
+});
+
+const edit = verb('edit', {
+  on: 'kubernetes',
+  about:
+    'Changes a saved file by a strategic merge patch; `null` removes a field. The cluster hears nothing of it.',
+  example: { file: 'ann.yaml', patch: { spec: { replicas: 5 } } },
+  fields: {
+    file,
+    patch: v.record(v.string(), v.unknown(), 'write fields, such as { spec: { replicas: 5 } }'),
+  },
+  direct: (action) => run({ verb: 'edit', file: action.file, patch: action.patch }, undefined),
+  words: { en: (action) => `edit ${action.file}`, ko: (action) => `${action.file} 고치기` },
+});
+
+const replace = verb('replace', {
+  on: 'kubernetes',
+  about:
+    'kubectl replace: sends a saved file whole. It is refused if it names an old resourceVersion.',
+  example: { file: 'ann.yaml' },
+  fields: { file, by: speaker },
+  direct: (action) => run({ verb: 'replace', file: action.file }, action.by),
+  label: (action) => lineOf({ verb: 'replace', file: action.file }),
+  words: { en: (action) => `send ${action.file}`, ko: (action) => `${action.file} 보내기` },
 });
 
 const TARGETS = 'write a component or a node by its name, or a pod: pod/web-1';
@@ -578,6 +571,9 @@ export const kubectlVerbs = [
   apply,
   remove,
   scale,
+  save,
+  edit,
+  replace,
   cordon,
   uncordon,
   label,

@@ -28,6 +28,7 @@ function quiet(given: ConstructorParameters<typeof KubeCluster>[0] = {}): KubeCl
   for (const id of cluster.entities(/^(scheduler|controllers|kubelet)\//))
     cluster.tell(id, { type: 'STOP' });
   cluster.until(5);
+  cluster.create('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   return cluster;
 }
 

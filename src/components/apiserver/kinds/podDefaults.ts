@@ -70,11 +70,8 @@ const POD = {
 export function specDefaults(spec: PodSpec): PodSpec {
   const container = (one: Container) => containerDefaults(one, spec.hostNetwork === true);
   const whole = filled(spec, POD);
-  // The older field is another name of the same.
-  const account =
-    spec.serviceAccountName ||
-    (spec as { readonly serviceAccount?: string }).serviceAccount ||
-    undefined;
+  // The older name of the field still counts, and both are written.
+  const account = spec.serviceAccountName || spec.serviceAccount || undefined;
   return replaced(whole, {
     serviceAccountName: account,
     serviceAccount: account,

@@ -8,6 +8,8 @@ import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
+  ControllerRevision,
+  DaemonSet,
   Deployment,
   KubeObject,
   LabelSelector,
@@ -30,6 +32,8 @@ interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
   readonly deployments: Deployment;
+  readonly daemonsets: DaemonSet;
+  readonly controllerrevisions: ControllerRevision;
   readonly nodes: Node;
   readonly services: Service;
   readonly endpoints: Endpoints;
@@ -52,6 +56,8 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
+  daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
+  controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
   services: { apiVersion: 'v1', resource: 'services' },
   endpoints: { apiVersion: 'v1', resource: 'endpoints' },

@@ -66,6 +66,7 @@ interface ExpectedEvent {
 
 /** Controllers by their names in the vectors, with those that have to run beside them while they settle. */
 export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
+  daemonset: ['daemonset-controller'],
   deployment: ['deployment-controller', 'replicaset-controller'],
   endpoints: ['endpoints-controller'],
   endpointslice: ['endpointslice-controller'],
