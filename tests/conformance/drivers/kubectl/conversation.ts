@@ -330,6 +330,13 @@ function documentOf(setup: readonly KubeObject[]): object {
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
     start: `${start.slice(0, 19)}Z`,
-    cluster: { nodes, apiserver: { tokens: 'tok-admin,admin,uid-admin,system:masters' } },
+    cluster: {
+      nodes,
+      apiserver: {
+        // The recorded server has published no address of its own.
+        flags: { 'endpoint-reconciler-type': 'none' },
+        tokens: 'tok-admin,admin,uid-admin,system:masters',
+      },
+    },
   };
 }
