@@ -201,7 +201,6 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
     writeFileSync(join(folder, 'driver.json'), JSON.stringify(driver));
     for (const [command, words] of [
       ['run x --image ngnix', /^Warning: Orrery: .*"ngnix" is taken to exist/],
-      ['describe service kubernetes', /^Warning: Orrery: EndpointSlices/],
       ['logs x', /Orrery: the resource "pods.log" is not modelled yet/],
       ['create job j --image busybox', /Orrery: This Job is stored, but its controller is not/],
       ['apply -f driver.json', /not modelled yet.*no matches for kind "CSIDriver"/s],

@@ -11,6 +11,7 @@ import { authenticate } from './access/authentication';
 import { authorize, impersonate, overreach } from './access/authorization';
 import { questionRule } from './access/reviews';
 import { admit } from './admission/chain';
+import { aggregating } from './aggregator';
 import { audit, recordAnswer } from './audit';
 import { unseenBy } from './cache';
 import { cors } from './cors';
@@ -56,7 +57,7 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   impersonation: impersonate,
   fairness: seat,
   authorization: authorize,
-  routing: route,
+  routing: aggregating(route),
   negotiation: (_turn, flight) => {
     const refused = negotiate(flight) ?? checkOptions(flight);
     if (refused !== null) return refuse(refused);

@@ -7,10 +7,11 @@ import { KINDS, VERSIONS } from '../../apiserver/kinds';
 import { kind as described, type Kind } from '../../apiserver/kinds/kind';
 import { annotationOf, LAST_APPLIED } from '../../apiserver/sim/fields/managers';
 import { type Paths, union } from '../../apiserver/sim/fields/sets';
-import { isFields } from '../../apiserver/sim/patching';
+import { isFields, mergePatched, strategicPatched } from '../../apiserver/sim/patching';
 import { groupOf } from '../../apiserver/sim/status';
-import type { Heard, Manifest, Named, Order } from '../types';
+import type { Heard, Manifest, Named, Order, SavedFile } from '../types';
 import { type Fault, ownWords, refusedWith } from './complaints';
+import { labelled, tainted } from './nodePatches';
 import { type Fields, patchFor } from './threeWayPatch';
 
 /**
@@ -25,8 +26,11 @@ export type Wish =
   | { readonly kind: 'deletion'; readonly ask: Ask }
   | { readonly kind: 'pause'; readonly after: Micros };
 
-/** Where an errand prints. */
+/** Where an errand reads and prints. */
 export interface Terminal {
+  readonly input: SavedFile | undefined;
+  /** As an errand's last deed only: what stands before a wish is done several times. */
+  write(name: string, file: SavedFile): void;
   /** What the command's errands before this one have printed. */
   readonly printed: readonly string[];
   print(line: string): void;
@@ -43,6 +47,11 @@ export function errandOf(order: Order, position: number, terminal: Terminal): Er
   switch (order.verb) {
     case 'delete':
       return remove(terminal, order);
+    case 'save':
+      return save(terminal, order);
+    case 'edit':
+    case 'replace':
+      return withFile(terminal, order);
     case 'scale':
       return scale(terminal, order);
     case 'label':
@@ -447,17 +456,62 @@ function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | nul
 }
 
 /** By any of its names; `deployments.apps` says the group as well. */
-function* kindOfType(terminal: Terminal, written: string): Generator<Wish, Kind | null, Heard> {
+export function isCalled(written: string): (kind: Kind) => boolean {
   const [type = '', ...group] = written.toLowerCase().split('.');
-  const found = yield* discovered(
-    terminal,
-    (kind) =>
-      [kind.resource, kind.singular, ...kind.shortNames].includes(type) &&
-      [groupOf(kind.apiVersion), ''].includes(group.join('.')),
-  );
+  return (kind) =>
+    [kind.resource, kind.singular, ...kind.shortNames].includes(type) &&
+    [groupOf(kind.apiVersion), ''].includes(group.join('.'));
+}
+
+function* kindOfType(terminal: Terminal, written: string): Generator<Wish, Kind | null, Heard> {
+  const found = yield* discovered(terminal, isCalled(written));
   if (found !== undefined) return found;
   terminal.fail(ownWords(`the server doesn't have a resource type "${written}"`));
   return null;
+}
+
+function* save(terminal: Terminal, { object, file }: Extract<Order, { verb: 'save' }>): Errand {
+  const found = yield* chosen(terminal, object);
+  if (found === null) return;
+  const { kind, namespace } = found;
+  const seen = yield* ask({ method: 'GET', path: pathOf(kind, { namespace, name: object.name }) });
+  if (!hasGoneWell(terminal, seen)) return;
+  // They are printed only with --show-managed-fields.
+  const read = mergePatched(seen.body, { metadata: { managedFields: null } }) as KubeObject;
+  terminal.write(file, { read, content: { ...read } });
+}
+
+function* withFile(
+  terminal: Terminal,
+  order: Extract<Order, { verb: 'edit' | 'replace' }>,
+): Errand {
+  const { input } = terminal;
+  if (input === undefined)
+    return terminal.fail(ownWords(`the path "${order.file}" does not exist`));
+  if (order.verb === 'replace') return yield* replace(terminal, input.content, order.file);
+  const { value, error } = strategicPatched(input.read.kind, input.content, order.patch);
+  if (error !== '') return terminal.fail(ownWords(error));
+  terminal.write(order.file, { ...input, content: isFields(value) ? value : {} });
+}
+
+/** A file that names no version is given the newest one (cli-runtime, resource.Helper.Replace). */
+function* replace(terminal: Terminal, manifest: Manifest, file: string): Errand {
+  const kind = yield* kindOfManifest(terminal, manifest, file);
+  if (kind === null) return;
+  const object = withNamespace(manifest, kind);
+  const { name, namespace, resourceVersion, annotations } = object.metadata;
+  const context = `error when replacing ${JSON.stringify(file)}`;
+  if (!name) return terminal.fail(ownWords(`${context}: resource name may not be empty`));
+  const path = pathOf(kind, { namespace, name });
+  let body = annotations?.[LAST_APPLIED] === undefined ? object : withLastApplied(object);
+  const seen = resourceVersion ? null : yield* ask({ method: 'GET', path });
+  if (seen?.error === '') {
+    const { metadata } = seen.body as KubeObject;
+    body = { ...body, metadata: { ...body.metadata, resourceVersion: metadata.resourceVersion } };
+  }
+  const query = queryOf('kubectl-replace');
+  const done = yield* ask({ method: 'PUT', path: `${path}?${query}`, body });
+  if (hasGoneWell(terminal, done, context)) terminal.print(`${nameOf(kind, name)} replaced`);
 }
 
 type Scaling = Extract<Order, { verb: 'scale' }>;
@@ -501,9 +555,6 @@ function* cordon(terminal: Terminal, { verb, node }: Cordoning): Errand {
 }
 
 type Marking = Extract<Order, { verb: 'label' | 'taint' }>;
-/** The patch and the word that is printed after it, or why kubectl sends none. */
-type Marked = { readonly body: object; readonly done: string } | string;
-
 function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
   const path = pathOf({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
   const seen = yield* ask({ method: 'GET', path });
@@ -518,53 +569,6 @@ function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
     body: marked.body,
   });
   if (hasGoneWell(terminal, done)) terminal.print(`node/${node} ${marked.done}`);
-}
-
-/** kubectl pkg/cmd/label, which calls it `unlabeled` when the object has become shorter. */
-function labelled(terminal: Terminal, { metadata }: Node, changes: readonly string[]): Marked {
-  const before = new Map(Object.entries(metadata.labels ?? {}));
-  const labels: Record<string, string | null> = {};
-  let growth = 0;
-  for (const change of changes) {
-    const [key = '', value] = change.replace(/-$/, '').split('=');
-    const old = before.get(key);
-    if (value === undefined && old === undefined) terminal.print(`label "${key}" not found.`);
-    if (value === old) continue;
-    if (value !== undefined && old !== undefined)
-      return `'${key}' already has a value (${old}), and --overwrite is false`;
-    labels[key] = value ?? null;
-    growth += `"${key}":"${value ?? old}",`.length * (value === undefined ? -1 : 1);
-  }
-  if (Object.keys(labels).length === 0) return { body: {}, done: 'not labeled' };
-  return { body: { metadata: { labels } }, done: growth < 0 ? 'unlabeled' : 'labeled' };
-}
-
-/** kubectl pkg/cmd/taint: new ones come first, and the list is sent whole. */
-function tainted({ metadata, spec }: Node, changes: readonly string[]): Marked {
-  const read = (change: string) => {
-    const [pair = '', effect = ''] = change.replace(/-$/, '').split(':');
-    const [key = '', value] = pair.split('=');
-    return { key, ...(value && { value }), effect };
-  };
-  type Read = ReturnType<typeof read>;
-  const is =
-    ({ key, effect }: Read) =>
-    (one: Read) =>
-      one.key === key && [one.effect, ''].includes(effect);
-  const before = spec?.taints ?? [];
-  const added = changes.filter((one) => !one.endsWith('-')).map(read);
-  const removed = changes.filter((one) => one.endsWith('-')).map(read);
-  const twice = added.filter((one) => before.some(is(one))).map(({ key }) => key);
-  if (twice.length > 0)
-    return `node ${metadata.name} already has ${twice.join()} taint(s) with same effect(s) and --overwrite is false`;
-  const absent = removed.find((one) => !before.some(is(one)));
-  if (absent !== undefined)
-    return `taint "${absent.key}${absent.effect && `:${absent.effect}`}" not found`;
-  const taints = [...added, ...before.filter((one) => !removed.some((gone) => is(gone)(one)))];
-  return {
-    body: { spec: { taints: taints.length === 0 ? null : taints } },
-    done: added.length === 0 ? 'untainted' : removed.length === 0 ? 'tainted' : 'modified',
-  };
 }
 
 /** Passes warnings on, and tells what was refused. */

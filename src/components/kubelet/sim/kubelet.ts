@@ -1,4 +1,5 @@
 import { SortedMap } from '../../../kernel/sortedMap';
+import type { Component } from '../../../kernel/types';
 import { closeConnection, reconnected } from '../../../kube/client/apiClient';
 import { type Change, cachedOne, follow, listen } from '../../../kube/client/informer';
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
@@ -13,7 +14,7 @@ import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, say, setMachine, setRuntime, workerOf } from './kubeletTurn';
 import { refusalOf } from './nodeAdmission';
 import { hearNode, NEW_NODE, startNode, tendNode, tickNode } from './nodeStatus';
-import { beginAsking, hearAsking } from './podTalk';
+import { answerCall, beginAsking, hearAsking } from './podTalk';
 import { closePod, expectChange, newWorker, stateOf, syncPod, tickPod } from './podWorker';
 import { askProbe } from './prober';
 import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
@@ -22,7 +23,12 @@ import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './status
  * A kubelet: it watches for pods that are bound to its node, and runs them. Its memory ends with it; its machine goes
  * on, unless it was the machine that has died.
  */
-export const kubeletProcess = processOf<KubeletState>({
+export const kubeletProcess: Component<KubeletState> = {
+  react: (state, event) =>
+    event.body.type === 'PodCall' ? [state, answerCall(state, event)] : living.react(state, event),
+};
+
+const living = processOf<KubeletState>({
   fresh: (state) => ({
     ...state,
     connection: reconnected(state.connection),
