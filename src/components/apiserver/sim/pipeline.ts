@@ -37,6 +37,7 @@ import {
   timeout,
   unknownError,
 } from './status';
+import { withoutHost } from './subresources';
 import { formOf, partialOf, tableOf } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
@@ -327,7 +328,7 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
     (kind.isNamespaced
       ? namespace !== '' || name === ''
       : namespace === '' || info.resource === 'namespaces');
-  if (!isServed) return refuse(NO_RESOURCE);
+  if (!isServed) return withoutHost(turn, flight, kind) ?? refuse(NO_RESOURCE);
   const isMany = name === '';
   if (kind.isQuestion && (!isMany || verb !== 'create'))
     return refuse(isMany ? NO_METHOD : NO_RESOURCE);

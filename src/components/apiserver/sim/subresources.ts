@@ -13,11 +13,12 @@ import { labelsText, selectorText } from '../kinds/columns';
 import { valueAt } from '../kinds/definitionKind';
 import type { Kind } from '../kinds/kind';
 import { fieldOf, withField } from '../kinds/kind';
-import type { InFlight } from '../types';
+import type { InFlight, Verdict } from '../types';
 import { decodeAs } from './decoding';
 import type { ServerTurn } from './etcd';
 import { mergePatched } from './patching';
-import { conflict, invalid, unknownError } from './status';
+import { registryKey } from './reading';
+import { badRequest, conflict, invalid, refuse, unknownError } from './status';
 
 /** Endpoints beside an object: each writes only its part of it. */
 
@@ -180,4 +181,23 @@ export function bound(
 
 function merged(field: 'annotations' | 'labels', { metadata }: Pod, more: object): object {
   return Object.keys(more).length === 0 ? {} : { [field]: { ...metadata[field], ...more } };
+}
+
+/**
+ * Logs and streams come from a kubelet, and are not modelled. Of a pod without a node the server answers by itself
+ * (registry/core/pod/strategy.go, LogLocation and streamLocation); null = it is not that.
+ */
+export function withoutHost(
+  { state }: ServerTurn,
+  { info }: InFlight,
+  kind: Kind | null,
+): Verdict | null {
+  const { subresource, namespace, name } = info;
+  if (kind?.type !== 'Pod' || !['log', 'exec', 'attach', 'portforward'].includes(subresource))
+    return null;
+  const pod = state.cache.objects.get(registryKey(kind, namespace, name)) as Pod | undefined;
+  if (pod === undefined || pod.spec.nodeName) return null;
+  return subresource === 'log'
+    ? { event: 'ANSWERED', reply: { code: 204, body: '' } }
+    : refuse(badRequest(`pod ${name} does not have a host assigned`));
 }

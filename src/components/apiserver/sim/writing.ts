@@ -395,7 +395,8 @@ function versionRefusal(
   }
   if (resourceVersion !== '' && resourceVersion !== '0')
     return resourceVersion === metadata.resourceVersion ? null : conflict(kind, name, MODIFIED);
-  if (kind.isUnconditional || info.subresource !== '') return null;
+  const needsVersion = info.subresource === '' || (info.subresource === 'status' && kind.custom);
+  if (kind.isUnconditional || !needsVersion) return null;
   const field = 'metadata.resourceVersion';
   // Here the server names the resource, not the kind.
   return invalid({ ...kind, kind: kind.resource }, name, [
@@ -446,7 +447,12 @@ function appliedTo(
     );
   const { value, owners } = result;
   const refusal = (why: string) => unconvertible(value, ofConverter(why));
-  return { ...typed(flight, expectedBy(flight), value, refusal), owners };
+  const expected = expectedBy(flight);
+  const read = typed(flight, expected, value, refusal);
+  if (expected !== flight.kind || !flight.kind.custom || isStatus(read.object))
+    return { ...read, owners };
+  // A custom object is not pruned on this way: a null stays, and validation will refuse it.
+  return { ...read, object: { ...(value as KubeObject), metadata: read.object.metadata }, owners };
 }
 
 /** What is merged as maps is converted and not decoded, which has other words for a number (runtime/converter.go). */

@@ -25,6 +25,8 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
   [/\b10\.(244\.\d+|96\.[1-9]\d*)\.\d+/g, 'ADDR'],
   [/(\d+[sm])+ \(x\d+ over (\d+[sm])+\)/g, 'AGE (xN)'],
   [/(?<=^| {2})((\d+m)?\d+s|[2-9]m)( {2,}|$)/gm, (match) => 'AGE'.padEnd(match.length)],
+  // The last column has no width: an age of five letters is no other cell than one of two.
+  [/AGE +$/gm, 'AGE'],
 ];
 
 /**
@@ -62,11 +64,12 @@ export function plain(text: string): string {
 }
 
 /** How a command's lines are compared. */
-export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'drain';
+export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'drain' | 'release';
 
 export function mannerOf(run: string, isWatch: boolean): Manner {
   if (isWatch) return 'watch';
   if (run.includes('rollout status')) return 'rollout';
+  if (run.startsWith('helm status')) return 'release';
   if (run.includes(' drain ')) return 'drain';
   return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
 }
@@ -93,6 +96,12 @@ function told(text: string, manner: Manner): string {
     // Pods are evicted side by side, and on which of several nodes one stands is drawn.
     case 'drain':
       return plain(text).split('\n').sort().join('\n');
+    // helm lists its kinds in the order of a map of Go.
+    case 'release':
+      return plain(text)
+        .split(/^(?===> )|(?<=\n\n)/m)
+        .sort()
+        .join('');
     case 'events':
       return eventsSorted(plain(text));
     case 'exact':

@@ -19,7 +19,6 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
   Ingress: 'ingress(?:es)?|ing',
   Job: 'jobs?',
   ResourceQuota: 'quota|resourcequotas?',
-  Secret: 'secrets?',
   StatefulSet: 'sts|statefulsets?',
 };
 
@@ -28,7 +27,8 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   'all kinds of 1.34': /^(?:controllerrevisions|cronjobs|horizontalpodautoscalers) /m,
   'CustomResourceDefinition ': /ensure CRDs are installed|apiextensions\.k8s\.io|No resource quota/,
   EndpointSlice: /^Endpoints: /m,
-  'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
+  // Whatever is answered without a kubelet is compared.
+  'logs and exec': /^kubectl (?:logs|exec|attach|port-forward|top|cp) .*\n.*\n./,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.

@@ -81,7 +81,10 @@ const NOT_WITH_STATUS: Readonly<Record<string, Paths>> = {
 /** GetResetFields of each strategy. */
 function ignoredAt(kind: Kind, subresource: string): Paths {
   if (subresource === 'status')
-    return NOT_WITH_STATUS[kind.type] ?? (writesStatusAlone(kind) ? ALL_BUT_STATUS : SPEC);
+    return (
+      NOT_WITH_STATUS[kind.type] ??
+      (writesStatusAlone(kind) && !kind.custom ? ALL_BUT_STATUS : SPEC)
+    );
   return kind.subresources.includes('status') ? STATUS : undefined;
 }
 
@@ -379,11 +382,9 @@ function lastApplied({ shape, owner }: Write, live: unknown): Paths {
 /** Where that annotation is, it is kept true, so that one can go back (internal/lastappliedupdater.go). */
 function noted(shape: Shape, object: unknown, wanted: Fields): unknown {
   if (!annotationsOf(object)[LAST_APPLIED]) return object;
-  const { [LAST_APPLIED]: own, ...annotations } = annotationsOf(wanted);
-  const file =
-    own === undefined
-      ? wanted
-      : { ...wanted, metadata: { ...fieldsIn(wanted.metadata), annotations } };
+  const { annotations: given, ...metadata } = fieldsIn(wanted.metadata);
+  const { [LAST_APPLIED]: _, ...annotations } = fieldsIn(given);
+  const file = { ...wanted, metadata: given ? { ...metadata, annotations } : metadata };
   return merge(shape, object, {
     metadata: { annotations: { [LAST_APPLIED]: annotationOf(file) } },
   });
