@@ -84,6 +84,8 @@ export function pruned(schema: Schema, value: unknown, unknown: string[], field 
 /** A default holds only where the object around it is there. */
 export function withDefaults(schema: Schema | undefined, value: unknown): unknown {
   if (schema === undefined) return value;
+  if (value === null && !schema.nullable && schema.default != null)
+    return withDefaults(schema, schema.default);
   if (Array.isArray(value)) return value.map((one) => withDefaults(schema.items, one));
   if (!isMap(value)) return value;
   const missing = Object.entries(schema.properties ?? {})

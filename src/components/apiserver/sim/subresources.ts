@@ -93,7 +93,7 @@ export function writesStatusAlone({ apiVersion }: Kind): boolean {
 
 /** Nothing but the status, and what of the metadata its writers need. */
 export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): KubeObject {
-  if (kind.custom) return withField(before, 'status', fieldOf(wanted, 'status'));
+  if (kind.custom) return withField(before, 'status', fieldOf(wanted, 'status') ?? undefined);
   // Old kubelets corrupt owners; a controller never means to change labels (pod/strategy.go, deployment/strategy.go).
   const fixed = kind.type === 'Pod' ? 'ownerReferences' : 'labels';
   const { [fixed]: asked, ...metadata } = wanted.metadata;

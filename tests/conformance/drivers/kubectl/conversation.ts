@@ -126,7 +126,7 @@ export class Conversation {
 
   private async say(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
     const { live } = this.session;
-    runTo(live, live.now + START);
+    awaitStart(live);
     const home = join(this.folder, 'home');
     const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
@@ -200,6 +200,16 @@ const MOST_MILLIS = 30_000;
 
 function moment(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 10));
+}
+
+/** A write takes 25 ms here and took a few there: a chain of them that is still going on gets as long again. */
+function awaitStart(live: LiveRun): void {
+  const end = live.now + 2 * START;
+  runTo(live, live.now + (START * 3) / 4);
+  for (let seen = -1; live.now < end && seen !== objectsIn(live); ) {
+    seen = objectsIn(live);
+    runTo(live, live.now + START / 4);
+  }
 }
 
 function runTo(live: LiveRun, at: number): void {
