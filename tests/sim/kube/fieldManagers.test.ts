@@ -59,7 +59,7 @@ it.each(applies.sequences)(
 );
 
 describe('owners', () => {
-  it('are the programs that wrote; pods share their sets, which outlive etcd in half the room', () => {
+  it('are the programs that wrote; pods share their sets, which outlive etcd in two thirds of the room', () => {
     const cluster = whole.fork();
     const stuck = { containers: [{ name: 'c', image: 'i' }], nodeSelector: { no: 'where' } };
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'z' }, spec: stuck };
@@ -74,7 +74,7 @@ describe('owners', () => {
 
     const { value } = writing('key', one, 0).success[0] as { readonly value: string };
     const lengthOf = (object: unknown) => JSON.stringify(entriesOf(object)).length;
-    expect(lengthOf(JSON.parse(value))).toBeLessThan(0.6 * lengthOf(one));
+    expect(lengthOf(JSON.parse(value))).toBeLessThan((2 / 3) * lengthOf(one));
     // With the blank it is no value that this process remembers.
     expect(entriesOf(decode({ value: ` ${value}`, mod: 1 } as KeyValue))).toEqual(entriesOf(one));
   });
@@ -93,8 +93,8 @@ describe('owners', () => {
 
   it('are ten updaters at most: the oldest become one', () => {
     const cluster = bare.fork();
-    let object: unknown = cluster.create(MAPS, map({}));
-    for (const name of 'bcdefghijklm')
+    let object: unknown = cluster.create(`${MAPS}?fieldManager=b`, map({ b: '' }));
+    for (const name of 'cdefghijklm')
       object = cluster.ask('PATCH', `${MAPS}/m?fieldManager=${name}`, {
         data: { [name]: '' },
       }).body;

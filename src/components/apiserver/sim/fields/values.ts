@@ -102,7 +102,7 @@ export function compare(shape: Shape, a: unknown, b: unknown, isTyped: boolean):
     if (hasZeros) for (const name of shape.written) if (!(name in now || name in old)) visit(name);
   }
   // Where anything may stand, a map may give way to something else.
-  const isOther = shape.form === 'any' && b !== undefined && isFields(a) !== isFields(b);
+  const isOther = shape.form === 'any' && a != null && b != null && isFields(a) !== isFields(b);
   return {
     changed: nodeOf(a === undefined || isOther, changed),
     removed: nodeOf(b === undefined, removed),
@@ -138,7 +138,8 @@ export function claimsOf(shape: Shape, value: unknown, isIn = false): Paths {
 /** `live` with all that `wanted` says. */
 export function merge(shape: Shape, live: unknown, wanted: unknown): unknown {
   if (wanted === undefined) return live;
-  if (!hasParts(shape, live) || (shape.form === 'any' && !isFields(wanted))) return wanted;
+  if (!hasParts(shape, live) || (shape.form === 'any' && wanted !== null && !isFields(wanted)))
+    return wanted;
   if (shape.form === 'list') return mergeItems(shape, itemsIn(live), itemsIn(wanted));
   const [a, b] = [fieldsIn(live), fieldsIn(wanted)];
   return mapFields([...Object.keys(a), ...Object.keys(b)], (name) =>
