@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { unpackProtobuf } from '../../../src/cli/serve/protobuf';
+import { parseBody } from '../../../src/components/apiserver/sim/bodyText';
 import { decode, writing } from '../../../src/components/apiserver/sim/etcd';
 import { LEAF, pathsIn, shared } from '../../../src/components/apiserver/sim/fields/sets';
 import type { KeyValue } from '../../../src/components/etcd/mvcc/types';
@@ -187,6 +188,13 @@ describe('bodies', () => {
       expect(cluster.ask('GET', `${MAPS}/m`).code).toBe(404);
     },
   );
+
+  it('are YAML 1.1, and each key that comes again is told', () => {
+    expect(parseBody('a: &x {"b":1,"b":0755}\nc: 1\nc: {<<: *x, d: off}', true)).toEqual({
+      value: { a: { b: 493 }, c: { b: 493, d: false } },
+      doubts: ['line 1: key "b" already set in map', 'line 3: key "c" already set in map'],
+    });
+  });
 
   const UNTYPED = 'failed to create typed patch object (/m; /v1, Kind=ConfigMap): ';
   it.each([

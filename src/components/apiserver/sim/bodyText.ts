@@ -1,4 +1,4 @@
-import type * as Yaml from 'yaml';
+import type * as Yaml from 'js-yaml';
 import type { ParsedBody } from '../types';
 
 /** Bodies that come as text. Only these can be broken, or say a field twice; then the last one counts. */
@@ -7,7 +7,7 @@ let yaml: typeof Yaml | null = null;
 
 /** A parser is large, and hardly a run has such a body: it is fetched before those that do. */
 export async function fetchYaml(): Promise<void> {
-  yaml ??= await import('yaml');
+  yaml ??= await import('js-yaml');
 }
 
 /** A text = why it cannot be read, in the words of this parser and not of Go's. */
@@ -52,23 +52,54 @@ export function doubtsIn(text: string, unknown: readonly string[] = []): string[
   return [...found];
 }
 
-/** As sigs.k8s.io/yaml reads it: `0755` is octal and `yes` is true, but times stay texts. Only the first document. */
+/** sigs.k8s.io/json tells of no more either. */
+const DOUBTS_MOST = 100;
+
 function parseYaml(text: string): ParsedBody {
   if (yaml === null) throw new Error('its parser has not been fetched');
-  const [document] = yaml.parseAllDocuments(text, {
-    version: '1.1',
-    prettyErrors: false,
-    logLevel: 'error',
-    customTags: (tags) =>
-      tags.filter((tag) => typeof tag === 'string' || !/timestamp|TIME/.test(tag.tag + tag.format)),
+  const schema = schemaOf(yaml);
+  const doubts: string[] = [];
+  // The parser stops at the first key that it has had: under another name, it shows the next.
+  for (let rest = text; doubts.length < DOUBTS_MOST; )
+    try {
+      yaml.loadAll(rest, null, { schema });
+      break;
+    } catch (error) {
+      if (!(error instanceof yaml.YAMLException)) throw error;
+      const { line, position } = error.mark;
+      if (error.reason !== 'duplicated mapping key')
+        throw new Error(`line ${line + 1}: ${error.reason}`);
+      const [written = '', , key] = /^(["']?)(.*?)\1(?=\s*:)/.exec(rest.slice(position)) ?? [];
+      doubts.push(`line ${line + 1}: key "${key}" already set in map`);
+      rest = `${rest.slice(0, position)}"\\0${doubts.length}"${rest.slice(position + written.length)}`;
+    }
+  const [first = null] = yaml.loadAll(text, null, { schema, json: true });
+  // Aliases of aliases make much of little.
+  let room = 100 * text.length + 1;
+  const counted = (_: string, value: unknown) => {
+    if (--room < 0) throw new Error('document contains excessive aliasing');
+    return value;
+  };
+  return { value: JSON.parse(JSON.stringify(first, counted)), doubts };
+}
+
+/** As sigs.k8s.io/yaml reads: `0755` is octal and `yes` is true, but times stay texts. */
+function schemaOf({ CORE_SCHEMA, Type }: typeof Yaml): Yaml.Schema {
+  const scalar = (name: string, form: RegExp, construct: (text: string) => unknown) =>
+    new Type(`tag:yaml.org,2002:${name}`, {
+      kind: 'scalar',
+      resolve: (text) => form.test(text),
+      construct,
+    });
+  const whole = (text: string) =>
+    Number(text.replace(/[-+_]/g, '').replace(/^0(?=[0-7]+$)/, '0o')) * (text[0] === '-' ? -1 : 1);
+  return CORE_SCHEMA.extend({
+    implicit: [
+      scalar('bool', /^(y|yes|true|on|n|no|false|off)$/i, (text) => /^(y|t|on)/i.test(text)),
+      scalar('int', /^[-+]?(\d[\d_]*|0x[\da-fA-F]+|0o[0-7]+|0b[01]+)$/, whole),
+      scalar('merge', /^<<$/, String),
+    ],
   });
-  const doubts = (document?.errors ?? []).map(({ code, message, pos: [at] }) => {
-    const line = `line ${text.slice(0, at).split('\n').length}`;
-    if (code !== 'DUPLICATE_KEY') throw new Error(`${line}: ${message}`);
-    const [, , key] = /^(["']?)(.*?)\1\s*:/.exec(text.slice(at)) ?? [];
-    return `${line}: key "${key}" already set in map`;
-  });
-  return { value: JSON.parse(JSON.stringify(document?.toJS() ?? null)), doubts };
 }
 
 /** Doubts in one message: those of YAML stand on lines of their own. */

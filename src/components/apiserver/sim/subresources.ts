@@ -17,7 +17,6 @@ import type { InFlight, Verdict } from '../types';
 import { decodeAs } from './decoding';
 import type { ServerTurn } from './etcd';
 import { mergePatched } from './patching';
-import { registryKey } from './reading';
 import { badRequest, conflict, invalid, refuse, unknownError } from './status';
 
 /** Endpoints beside an object: each writes only its part of it. */
@@ -195,7 +194,7 @@ export function withoutHost(
   const { subresource, namespace, name } = info;
   if (kind?.type !== 'Pod' || !['log', 'exec', 'attach', 'portforward'].includes(subresource))
     return null;
-  const pod = state.cache.objects.get(registryKey(kind, namespace, name)) as Pod | undefined;
+  const pod = state.cache.objects.get(`${kind.prefix}${namespace}/${name}`) as Pod | undefined;
   if (pod === undefined || pod.spec.nodeName) return null;
   return subresource === 'log'
     ? { event: 'ANSWERED', reply: { code: 204, body: '' } }

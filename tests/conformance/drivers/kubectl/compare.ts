@@ -64,13 +64,13 @@ export function plain(text: string): string {
 }
 
 /** How a command's lines are compared. */
-export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'drain' | 'release';
+export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
 
 export function mannerOf(run: string, isWatch: boolean): Manner {
   if (isWatch) return 'watch';
   if (run.includes('rollout status')) return 'rollout';
   if (run.startsWith('helm status')) return 'release';
-  if (run.includes(' drain ')) return 'drain';
+  if (/ drain | describe limitrange/.test(run)) return 'unordered';
   return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
 }
 
@@ -93,8 +93,8 @@ function told(text: string, manner: Manner): string {
             .split('\n'),
         ),
       ].join('\n');
-    // Pods are evicted side by side, and on which of several nodes one stands is drawn.
-    case 'drain':
+    // Pods are evicted side by side, and on which of several nodes one stands is drawn. Limits come out of a Go map.
+    case 'unordered':
       return plain(text).split('\n').sort().join('\n');
     // helm lists its kinds in the order of a map of Go.
     case 'release':

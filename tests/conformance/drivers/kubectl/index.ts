@@ -16,7 +16,6 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
   EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Job: 'jobs?',
-  ResourceQuota: 'quota|resourcequotas?',
   StatefulSet: 'sts|statefulsets?',
 };
 
@@ -31,7 +30,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
   'a kubelet in the recording':
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
-  PodSecurity: /PodSecurity\b/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
 
@@ -39,9 +37,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'DaemonSet', 'Job', 'StatefulSet']);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
-
-/** What these leave undone, everything behind it would show. */
-const LASTING: ReadonlySet<string> = new Set(['PodSecurity']);
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
@@ -94,8 +89,7 @@ export function kubectlDriver(file: Recording): Driver {
     if (absent !== undefined) return absent.missing;
     if (unknown !== undefined) return unknown;
     const before = steps.slice(0, steps.indexOf(step)).map(missingIn);
-    const isUndone = (name: string) =>
-      LASTING.has(name) || (MAKE_PODS.has(name) && LISTS_PODS.test(step.run));
+    const isUndone = (name: string) => MAKE_PODS.has(name) && LISTS_PODS.test(step.run);
     return before.find(isUndone) ?? missingIn(step);
   };
 

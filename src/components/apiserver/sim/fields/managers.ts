@@ -6,6 +6,7 @@ import type { InFlight } from '../../types';
 import type { ServerTurn } from '../etcd';
 import { badRequest, failure, unknownError } from '../status';
 import { writesStatusAlone } from '../subresources';
+import { type Comparison, claimsOf, compare, merge, misfits, prune, rebased } from './merging';
 import {
   difference,
   entryOf,
@@ -21,7 +22,6 @@ import {
   union,
 } from './sets';
 import { asGoWrites, customShapeOf, type Fields, fieldsIn, type Shape, shapeOf } from './shapes';
-import { type Comparison, claimsOf, compare, merge, misfits, prune, rebased } from './values';
 
 /**
  * Who owns which field (apimachinery pkg/util/managedfields). Whoever updates takes what he changes, without asking.
