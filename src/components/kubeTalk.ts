@@ -1,6 +1,7 @@
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
 import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from '../kube/api';
+import type { PodCall } from '../kube/endpoints';
 import type { Pod } from '../kube/types';
 import type { Described, FlightWords } from './contract';
 import { short } from './explanation';
@@ -43,6 +44,12 @@ export function flightOfApi(body: Body): FlightWords | null {
       // A bookmark has a kind, and no spec.
       const { spec } = first.object as Partial<Pod>;
       return kind === 'Pod' && spec !== undefined ? { ...told, node: spec.nodeName ?? '' } : told;
+    }
+    case 'PodCall':
+      return words(body, `calls ${(body as PodCall).name}`);
+    case 'PodReply': {
+      const { name, isRefused: reject = false } = body as PodCall;
+      return { ...words(body, `${name}: ${reject ? 'connection refused' : 'reached'}`), reject };
     }
     case 'ApiHangUp':
       return words(body, 'hangs up');

@@ -2,11 +2,14 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
+import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
 import { selects } from '../../../kube/labelSelectors';
 import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
 import type {
+  ControllerRevision,
+  DaemonSet,
   Deployment,
   KubeObject,
   LabelSelector,
@@ -17,6 +20,7 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  Service,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
 import { ask, fail, type Job, type Sync } from './syncing';
@@ -28,7 +32,12 @@ interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
   readonly deployments: Deployment;
+  readonly daemonsets: DaemonSet;
+  readonly controllerrevisions: ControllerRevision;
   readonly nodes: Node;
+  readonly services: Service;
+  readonly endpoints: Endpoints;
+  readonly endpointslices: EndpointSlice;
   readonly leases: Lease;
   readonly namespaces: Namespace;
   readonly serviceaccounts: KubeObject;
@@ -47,7 +56,12 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
+  daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
+  controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
+  services: { apiVersion: 'v1', resource: 'services' },
+  endpoints: { apiVersion: 'v1', resource: 'endpoints' },
+  endpointslices: { apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices' },
   leases: {
     apiVersion: 'coordination.k8s.io/v1',
     resource: 'leases',

@@ -1,9 +1,11 @@
+import type { Effect, Micros, Occurrence } from '../../../kernel/types';
 import { keyOf } from '../../../kube/api';
 import { cached, follow } from '../../../kube/client/informer';
 import { note, wake } from '../../../kube/daemon';
+import type { PodCall } from '../../../kube/endpoints';
 import type { Pod } from '../../../kube/types';
 import { isTrue } from '../../apiserver/objects';
-import type { Asking, PodMessage, RuntimePod } from '../types';
+import type { Asking, KubeletState, PodMessage, RuntimePod } from '../types';
 import { isRunning } from './containerd';
 import { type KubeletTurn, runtimeOf, setRuntime } from './kubeletTurn';
 
@@ -85,15 +87,33 @@ function ask(turn: KubeletTurn, { type, uid, count }: AskBody): void {
   turn.effects.push({ kind: 'send', to: `kubelet/${peer.spec.nodeName}`, body });
 }
 
-function answer(turn: KubeletTurn, question: PodMessage): void {
-  const { now, event } = turn;
-  const isUp = runtimeOf(turn, question.peerUid)?.containers.some(
+function listens(pod: RuntimePod | null, now: Micros): boolean {
+  return (pod?.containers ?? []).some(
     (one) =>
       isRunning(one, now) &&
       one.program.answers !== null &&
       now >= one.startedAt + one.program.answers,
   );
-  if (isUp)
+}
+
+/** The API server calls a pod: that needs a machine with power, and no kubelet. */
+export function answerCall(
+  { machine, address }: KubeletState,
+  { body, from, at }: Occurrence,
+): Effect[] {
+  const { ip } = body as PodCall;
+  if (machine.offSince !== null) return [];
+  // The machine's own address is that of each pod with `hostNetwork`.
+  const pods = [...machine.pods.values()].filter(
+    ({ sandbox }) => ip === address || ip === sandbox?.address,
+  );
+  const reply = { ...body, type: 'PodReply', isRefused: !pods.some((pod) => listens(pod, at)) };
+  return [{ kind: 'send', to: from, body: reply }];
+}
+
+function answer(turn: KubeletTurn, question: PodMessage): void {
+  const { now, event } = turn;
+  if (listens(runtimeOf(turn, question.peerUid), now))
     turn.effects.push({ kind: 'send', to: event.from, body: { ...question, type: 'PodAnswer' } });
 }
 

@@ -1,4 +1,9 @@
 import {
+  boundsOf,
+  countUnavailable,
+  fitOf,
+} from '../../../../src/components/controllers/sim/daemonset/posts';
+import {
   type Clock,
   conditionOf,
   isComplete,
@@ -25,6 +30,8 @@ import {
   shrinkOld,
   sizeOfNew,
 } from '../../../../src/components/controllers/sim/deployment/rollout';
+import { isListed } from '../../../../src/components/controllers/sim/endpoints/backing';
+import { packed } from '../../../../src/components/controllers/sim/endpoints/slices';
 import { withTroubles } from '../../../../src/components/controllers/sim/namespace';
 import {
   evictionRate,
@@ -72,6 +79,7 @@ import {
 import { parseTime } from '../../../../src/kube/time';
 import type {
   Condition,
+  DaemonSet,
   Deployment,
   Lease,
   Node,
@@ -83,6 +91,11 @@ import type {
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
+  | 'pod'
+  | 'includeTerminating'
+  | 'max'
+  | 'existing'
+  | 'newEndpoints'
   | 'claim'
   | 'volume'
   | 'volumes'
@@ -117,6 +130,9 @@ type Field =
   | 'old'
   | 'oldRSs'
   | 'oldReplicas'
+  | 'node'
+  | 'nodes'
+  | 'podSpec'
   | 'ops'
   | 'otherRSs'
   | 'pods'
@@ -205,6 +221,62 @@ function run<T>(sync: Sync<T>, onBatch: (size: number) => void): T {
 }
 
 export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
+  shouldPodBeInEndpoints: ({ pod, includeTerminating }) =>
+    isListed({ metadata: {}, ...(pod as object) } as Pod, includeTerminating),
+  packSlices: ({ max, existing, newEndpoints }) => {
+    const some = (length: number, net: number) =>
+      Array.from({ length }, (_, i) => ({ addresses: [`${net}.${i}`] }));
+    const old = (existing as number[]).map(some);
+    const slices = old.map((endpoints) => ({ endpoints, isChanged: false }));
+    const all = packed(slices, [...old.flat(), ...some(newEndpoints, old.length)], max);
+    return {
+      sizes: all.map(({ endpoints }) => endpoints.length).sort((a, b) => b - a),
+      created: all.length - old.length,
+      updated: all.slice(0, old.length).filter(({ isChanged }) => isChanged).length,
+    };
+  },
+  nodeShouldRunDaemonPod: ({ podSpec, node }) => {
+    const { nodeAffinityIn, ...spec } = podSpec as Pod['spec'] & {
+      nodeAffinityIn?: Record<string, string[]>;
+    };
+    const { taints, ...metadata } = node as Node['metadata'] & Node['spec'];
+    const matchExpressions = Object.entries(nodeAffinityIn ?? {}).map(([key, values]) => ({
+      key,
+      operator: 'In' as const,
+      values,
+    }));
+    const nodeAffinity = {
+      requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] },
+    };
+    return fitOf({ ...spec, ...(nodeAffinityIn && { affinity: { nodeAffinity } }) }, {
+      metadata,
+      spec: { taints },
+    } as Node);
+  },
+  unavailableNumbers: ({ nodes, ...rollingUpdate }) => {
+    const set = {
+      metadata: {},
+      spec: { updateStrategy: { type: 'RollingUpdate', rollingUpdate } },
+    } as unknown as DaemonSet;
+    const posts = (nodes as string[]).map((state, i) => {
+      const metadata = state === 'terminating' ? { deletionTimestamp: '2026-01-01T00:00:00Z' } : {};
+      const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+      // A node without a pod and one with a pod that is not ready count alike.
+      const pods = ['ready', 'terminating'].includes(state)
+        ? [{ metadata, status } as unknown as Pod]
+        : [];
+      return {
+        node: `node-${i}`,
+        isGone: false,
+        shouldRun: true,
+        shouldContinueRunning: true,
+        pods,
+      };
+    });
+    const { surge, unavailable } = boundsOf(set, posts.length);
+    const numUnavailable = countUnavailable({ set, posts, hash: '', now: 0, epoch: 0 });
+    return { maxSurge: surge, maxUnavailable: unavailable, numUnavailable };
+  },
   rateLimiter: ({ limiter, ops }) => {
     let queue = workQueue(limiterOf(limiter));
     return (ops as string[]).map((op) => {

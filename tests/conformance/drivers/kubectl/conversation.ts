@@ -6,6 +6,7 @@ import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
+import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { pathOf } from '../../../../src/kube/api';
 import type { KubeObject, Node, Status } from '../../../../src/kube/types';
@@ -142,7 +143,12 @@ export class Conversation {
     while (live.now < end && live.now - quietSince < quiet) {
       runTo(live, live.now + SECOND / 4);
       const now = objectsIn(live);
-      if (now !== seen) quietSince = live.now;
+      // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
+      if (
+        now !== seen ||
+        (wait.startsWith('DaemonSet') && outcomeOfObjects(live.present).pods.ending > 0)
+      )
+        quietSince = live.now;
       seen = now;
     }
   }
@@ -334,6 +340,13 @@ function documentOf(setup: readonly KubeObject[]): object {
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
     start: `${start.slice(0, 19)}Z`,
-    cluster: { nodes, apiserver: { tokens: 'tok-admin,admin,uid-admin,system:masters' } },
+    cluster: {
+      nodes,
+      apiserver: {
+        // The recorded server has published no address of its own.
+        flags: { 'endpoint-reconciler-type': 'none' },
+        tokens: 'tok-admin,admin,uid-admin,system:masters',
+      },
+    },
   };
 }

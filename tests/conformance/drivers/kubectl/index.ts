@@ -9,11 +9,7 @@ const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
 /** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
-  APIService: 'apiservices?',
-  ControllerRevision: 'controllerrevisions?',
   CronJob: 'cronjobs?|cj',
-  DaemonSet: 'ds|daemonsets?',
-  EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Job: 'jobs?',
   StatefulSet: 'sts|statefulsets?',
@@ -21,7 +17,6 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
-  EndpointSlice: /^Endpoints: /m,
   // Whatever is answered without a kubelet is compared.
   'logs and exec': /^kubectl (?:logs|exec|attach|port-forward|top|cp) .*\n.*\n./,
   'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
@@ -34,7 +29,7 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 };
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
-const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'DaemonSet', 'Job', 'StatefulSet']);
+const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
 
