@@ -65,11 +65,12 @@ export function plain(text: string): string {
 }
 
 /** How a command's lines are compared. */
-export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered';
+export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
 
 export function mannerOf(run: string, isWatch: boolean): Manner {
   if (isWatch) return 'watch';
   if (run.includes('rollout status')) return 'rollout';
+  if (run.startsWith('helm status')) return 'release';
   if (/ drain | describe limitrange/.test(run)) return 'unordered';
   return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
 }
@@ -108,6 +109,12 @@ function told(text: string, manner: Manner): string {
         .split('\n')
         .sort()
         .join('\n');
+    // helm lists its kinds in the order of a map of Go.
+    case 'release':
+      return plain(text)
+        .split(/^(?===> )|(?<=\n\n)/m)
+        .sort()
+        .join('');
     case 'events':
       return eventsSorted(plain(text));
     case 'exact':
