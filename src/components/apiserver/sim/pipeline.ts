@@ -11,6 +11,7 @@ import { authenticate } from './access/authentication';
 import { authorize, impersonate, overreach } from './access/authorization';
 import { questionRule } from './access/reviews';
 import { admit } from './admission/chain';
+import { aggregating } from './aggregator';
 import { audit, recordAnswer } from './audit';
 import { unseenBy } from './cache';
 import { cors } from './cors';
@@ -36,6 +37,7 @@ import {
   timeout,
   unknownError,
 } from './status';
+import { withoutHost } from './subresources';
 import { formOf, partialOf, tableOf } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
@@ -55,7 +57,7 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   impersonation: impersonate,
   fairness: seat,
   authorization: authorize,
-  routing: route,
+  routing: aggregating(route),
   negotiation: (_turn, flight) => {
     const refused = negotiate(flight) ?? checkOptions(flight);
     if (refused !== null) return refuse(refused);
@@ -334,7 +336,7 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
     (kind.isNamespaced
       ? namespace !== '' || name === ''
       : namespace === '' || info.resource === 'namespaces');
-  if (!isServed) return refuse(NO_RESOURCE);
+  if (!isServed) return withoutHost(turn, flight, kind) ?? refuse(NO_RESOURCE);
   const isMany = name === '';
   if (kind.isQuestion && (!isMany || verb !== 'create'))
     return refuse(isMany ? NO_METHOD : NO_RESOURCE);

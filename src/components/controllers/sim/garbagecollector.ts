@@ -48,10 +48,13 @@ const OF_CLUSTER: Readonly<Record<string, Cache>> = {
 /** Owners that can be asked for, by their kinds. */
 const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
+  Service: 'services',
   ConfigMap: 'configmaps',
   ServiceAccount: 'serviceaccounts',
   ReplicaSet: 'replicasets',
   Deployment: 'deployments',
+  DaemonSet: 'daemonsets',
+  ControllerRevision: 'controllerrevisions',
   PodDisruptionBudget: 'poddisruptionbudgets',
   PersistentVolumeClaim: 'persistentvolumeclaims',
   ...OF_CLUSTER,

@@ -14,8 +14,11 @@ import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { processOf, type Turn, wake } from '../../../kube/daemon';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
+import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
+import { endpointSliceController } from './endpoints/slices';
+import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector } from './garbagecollector';
 import { namespaceController } from './namespace';
@@ -46,6 +49,7 @@ import { taintEvictionController } from './tainteviction';
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  daemonSetController,
   nodeLifecycleController,
   taintEvictionController,
   garbageCollector,
@@ -55,6 +59,8 @@ export const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  endpointsController,
+  endpointSliceController,
   resourceQuotaController,
   volumeBinder,
   claimProtection,

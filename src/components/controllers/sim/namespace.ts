@@ -81,6 +81,8 @@ interface Left {
   readonly resources: string[];
   readonly finalizers: string[];
   readonly errors: string[];
+  /** Group versions of which nobody can say what they hold. */
+  readonly stale: string[];
   /** Until all of it may be gone. */
   seconds: number;
 }
@@ -101,7 +103,8 @@ function* sync(job: Job<null>): Sync {
   const told = { ...namespace, status: { phase: 'Terminating', conditions } };
   if (!isSameJson(told.status, namespace.status))
     namespace = yield* must<Namespace>(yield* ask(updating('namespaces', told, 'status')));
-  if (left.errors.length > 0) yield* fail(aggregated(left.errors));
+  const errors = [...undiscovered(left.stale), ...left.errors];
+  if (errors.length > 0) yield* fail(aggregated(errors));
   if (left.seconds > 0) return job.queue(job.key, (Math.floor(left.seconds / 2) + 1) * SECOND);
   job.note('emptied', { namespace: job.key });
   const free = {
@@ -122,7 +125,8 @@ interface Discovery {
     /** The preferred one first. */
     readonly versions: readonly {
       readonly version: string;
-      readonly resources: readonly {
+      readonly freshness?: string;
+      readonly resources?: readonly {
         readonly resource: string;
         readonly scope: string;
         readonly verbs: readonly string[];
@@ -132,12 +136,14 @@ interface Discovery {
 }
 
 /** What a namespace can hold, the server says each time. */
-export function* discover(path: string): Sync<Served[]> {
+export function* discover(path: string, stale: string[] = []): Sync<Served[]> {
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
   const { items } = yield* must<Discovery>(
     yield* ask({ method: 'GET', path, headers: { accept } }),
   );
   return items.flatMap(({ metadata: { name: group = '' }, versions }) => {
+    for (const one of versions)
+      if (one.freshness === 'Stale') stale.push(`${group}/${one.version}`);
     const { version = '', resources = [] } = versions[0] ?? {};
     const apiVersion = group === '' ? version : `${group}/${version}`;
     return resources
@@ -152,8 +158,9 @@ function isPods({ group, resource }: Served): boolean {
 
 /** deleteAllContent. */
 function* empty(job: Job<null>, since: string): Sync<Left> {
-  const kinds = [...(yield* discover('/api')), ...(yield* discover('/apis'))];
-  const left: Left = { resources: [], finalizers: [], errors: [], seconds: 0 };
+  const stale: string[] = [];
+  const kinds = [...(yield* discover('/api', stale)), ...(yield* discover('/apis', stale))];
+  const left: Left = { resources: [], finalizers: [], errors: [], stale, seconds: 0 };
   for (const kind of [...kinds.filter(isPods), ...kinds.filter((one) => !isPods(one))]) {
     const error = yield* clear(job, kind, since, left);
     if (error !== '') left.errors.push(error);
@@ -188,7 +195,15 @@ function* clear(job: Job<null>, kind: Served, since: string, left: Left): Sync<s
   return '';
 }
 
-function troublesOf({ resources, finalizers, errors }: Left): Troubles {
+/** client-go discovery, ErrGroupDiscoveryFailed. */
+function undiscovered(stale: readonly string[]): string[] {
+  const all = stale.map((one) => `${one}: stale GroupVersion discovery: ${one}`).sort();
+  return all.length === 0
+    ? []
+    : [`unable to retrieve the complete list of server APIs: ${all.join(', ')}`];
+}
+
+function troublesOf({ resources, finalizers, errors, stale }: Left): Troubles {
   const listed = (words: string, all: string[]) =>
     all.length === 0 ? '' : `${words}: ${all.toSorted().join(', ')}`;
   const counted = (names: string[], word: string) =>
@@ -196,6 +211,10 @@ function troublesOf({ resources, finalizers, errors }: Left): Troubles {
       (name) => `${name} ${word} ${names.filter((one) => one === name).length} resource instances`,
     );
   return {
+    NamespaceDeletionDiscoveryFailure: listed(
+      `Discovery failed for some groups, ${stale.length} failing`,
+      undiscovered(stale),
+    ),
     NamespaceDeletionContentFailure: listed(
       `Failed to delete all resource types, ${errors.length} remaining`,
       errors,

@@ -12,8 +12,9 @@ import {
   settled,
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
+import { lineOf } from '../typedLine';
 import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from '../types';
-import { lineOf, spoken } from '../verbs';
+import { spoken } from '../verbs';
 import { printComplaints } from './complaints';
 import { errandOf, type Terminal, type Wish } from './errands';
 
@@ -120,6 +121,7 @@ function numberOf({ what }: Call): number {
 
 function run(turn: KubectlTurn, order: Order): void {
   const number = turn.state.commands.length + 1;
+  const input = 'file' in order ? turn.state.files.get(order.file) : undefined;
   const command: Running = {
     number,
     line: lineOf(order),
@@ -128,6 +130,7 @@ function run(turn: KubectlTurn, order: Order): void {
     output: [],
     failed: false,
     order,
+    ...(input !== undefined && { input }),
     errand: 0,
     heard: [],
     printed: [],
@@ -151,6 +154,10 @@ function proceed(turn: KubectlTurn, from: Running): void {
     const complaints: Complaint[] = [];
     const { errand: position } = command;
     const terminal: Terminal = {
+      input: command.input,
+      write: (name, file) => {
+        turn.state = { ...turn.state, files: turn.state.files.with(name, file) };
+      },
       printed: command.printed,
       print: (line) => lines.push(line),
       fail: (fault) => complaints.push({ ...fault, errand: position }),

@@ -24,7 +24,10 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
   [drawn('-V{5}\\b'), '-RANDOM'],
   [/\b10\.(244\.\d+|96\.[1-9]\d*)\.\d+/g, 'ADDR'],
   [/(\d+[sm])+ \(x\d+ over (\d+[sm])+\)/g, 'AGE (xN)'],
-  [/(?<=^| {2})((\d+m)?\d+s|[2-9]m)( {2,}|$)/gm, (match) => 'AGE'.padEnd(match.length)],
+  [
+    /(?<=^| {2})((\d+m)?\d+s|[2-9]m)( {2,}|$)/gm,
+    (match) => 'AGE'.padEnd(match.endsWith(' ') ? match.length : 0),
+  ],
 ];
 
 /**
@@ -62,11 +65,12 @@ export function plain(text: string): string {
 }
 
 /** How a command's lines are compared. */
-export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered';
+export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
 
 export function mannerOf(run: string, isWatch: boolean): Manner {
   if (isWatch) return 'watch';
   if (run.includes('rollout status')) return 'rollout';
+  if (run.startsWith('helm status')) return 'release';
   if (/ drain | describe limitrange/.test(run)) return 'unordered';
   return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
 }
@@ -86,13 +90,31 @@ function told(text: string, manner: Manner): string {
       return [
         ...new Set(
           plain(text)
+            // In the recording the first pod had ended before kubectl looked.
+            .replace(/^Waiting for daemon set .*: 0 out of .*\n/gm, '')
             .replace(/\d+(?= old replicas are pending)/g, 'N')
             .split('\n'),
         ),
       ].join('\n');
     // Pods are evicted side by side, and on which of several nodes one stands is drawn. Limits come out of a Go map.
     case 'unordered':
-      return plain(text).split('\n').sort().join('\n');
+      // kubectl keeps the reasons of a refusal in a map.
+      return plain(text)
+        .replace(/(?<=due to error: \[).*(?=\])/g, (all) =>
+          all
+            .split(/, (?=cannot)/)
+            .sort()
+            .join(', '),
+        )
+        .split('\n')
+        .sort()
+        .join('\n');
+    // helm lists its kinds in the order of a map of Go.
+    case 'release':
+      return plain(text)
+        .split(/^(?===> )|(?<=\n\n)/m)
+        .sort()
+        .join('');
     case 'events':
       return eventsSorted(plain(text));
     case 'exact':
