@@ -92,6 +92,8 @@ function told(text: string, manner: Manner): string {
           plain(text)
             // In the recording the first pod had ended before kubectl looked.
             .replace(/^Waiting for daemon set .*: 0 out of .*\n/gm, '')
+            // A DaemonSet's pods that get ready together are told of in one status.
+            .replace(/\d+(?= of \d+ updated pods are available)/g, 'N')
             .replace(/\d+(?= old replicas are pending)/g, 'N')
             .split('\n'),
         ),

@@ -31,7 +31,7 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 /** Kinds whose pods are listed with all others, once there is one of them. */
 const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
 const LISTS_PODS =
-  /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
+  /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events|controllerrevisions)\b/;
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
