@@ -263,10 +263,10 @@ closing:
       actions:
         - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/ghost }
     - label: { en: "Bob: a real one", ko: "Bob: 있는 것" }
-      at: 17s
+      at: 18s
       actions:
         - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/db }
     - label: { en: "You: a missing one", ko: "나: 없는 것" }
-      at: 17s
+      at: 19s
       actions:
         - { do: request, path: /api/v1/namespaces/team/secrets/ghost }

@@ -1,8 +1,9 @@
 import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
-import { replicas, rollout } from './controllers/page/panels';
+import { owners, ownersPicture, replicas, rollout } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
+import { copies, copiesPicture } from './kubectl/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
@@ -23,12 +24,25 @@ export const PANELS = [
   picture,
   pipeline,
   stations,
+  ownersPicture,
+  copiesPicture,
 ] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];
 
 /** Every drawing that a lesson can be told on; its code is fetched with the lesson. */
-export const FIGURES = [ring, revisions, stores, map, replicas, rollout, placement, gate] as const;
+export const FIGURES = [
+  ring,
+  revisions,
+  stores,
+  map,
+  replicas,
+  rollout,
+  placement,
+  owners,
+  copies,
+  gate,
+] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];
 
@@ -59,6 +73,7 @@ export const CARDS: Readonly<
   pod: object,
   deployment: object,
   replicaset: object,
+  daemonset: object,
   node: object,
   persistentvolumeclaim: object,
   persistentvolume: object,

@@ -200,8 +200,10 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
     const driver = { apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name: 'j' } };
     writeFileSync(join(folder, 'driver.json'), JSON.stringify(driver));
     for (const [command, words] of [
-      ['run x --image ngnix', /^Warning: Orrery: .*"ngnix" is taken to exist/],
-      ['describe service kubernetes', /^Warning: Orrery: EndpointSlices/],
+      [
+        'run x --image ngnix --overrides {"spec":{"nodeName":"node-a"}}',
+        /^Warning: Orrery: .*"ngnix" is taken to exist/,
+      ],
       ['logs x', /Orrery: the resource "pods.log" is not modelled yet/],
       ['create job j --image busybox', /Orrery: This Job is stored, but its controller is not/],
       ['apply -f driver.json', /not modelled yet.*no matches for kind "CSIDriver"/s],
@@ -217,13 +219,14 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
     });
   });
 
-  test('applies an object, and is told that the server does not do it for it', async () => {
+  test('applies an object, on its own side and on the server’s', async () => {
     const session = await opening();
     expect(await run(session, 'apply', '-f', 'pod.json')).toMatchObject({
       stdout: 'pod/web created\n',
     });
-    expect((await run(session, 'apply', '--server-side', '-f', 'pod.json')).stderr).toContain(
-      'server-side apply is not part of this simulation; apply on the client side',
-    );
+    expect(await run(session, 'apply', '--server-side', '-f', 'pod.json')).toMatchObject({
+      stdout: 'pod/web serverside-applied\n',
+      stderr: '',
+    });
   });
 });

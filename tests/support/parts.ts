@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
 import type { Parts, Watched } from '../../src/components/contract';
 import { COMPONENTS } from '../../src/components/list';
@@ -15,6 +16,7 @@ const fetched = await Promise.all(
   COMPONENTS.map(async ({ isIn, part }) => ({ isIn, part: await part() })),
 );
 await fetchCel();
+await fetchAdmissionCel();
 await fetchYaml();
 
 export function partsFor(cluster: ClusterSpec): Parts {

@@ -16,6 +16,8 @@ export const apiserverNames: Names = {
     'ApiRefused',
     'ApiDial',
     'ApiAccepted',
+    'PodCall',
+    'PodReply',
     'replied',
     'audited',
     'enqueued',

@@ -16,8 +16,8 @@ import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
 import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
 import { applied, type Entries, ownersAfter, unconvertible, withOwners } from './fields/managers';
+import { printed } from './fields/merging';
 import { fieldsIn } from './fields/shapes';
-import { printed } from './fields/values';
 import { leaseFor } from './housekeeping';
 import { contentTypeOf, isApply } from './negotiation';
 import { isFields, jsonPatched, mergePatched, strategicPatched } from './patching';
@@ -27,6 +27,7 @@ import {
   badRequest,
   conflict,
   DONE,
+  forbidden,
   invalid,
   MODIFIED,
   notFound,
@@ -395,7 +396,8 @@ function versionRefusal(
   }
   if (resourceVersion !== '' && resourceVersion !== '0')
     return resourceVersion === metadata.resourceVersion ? null : conflict(kind, name, MODIFIED);
-  if (kind.isUnconditional || info.subresource !== '') return null;
+  const needsVersion = info.subresource === '' || (info.subresource === 'status' && kind.custom);
+  if (kind.isUnconditional || !needsVersion) return null;
   const field = 'metadata.resourceVersion';
   // Here the server names the resource, not the kind.
   return invalid({ ...kind, kind: kind.resource }, name, [
@@ -446,7 +448,12 @@ function appliedTo(
     );
   const { value, owners } = result;
   const refusal = (why: string) => unconvertible(value, ofConverter(why));
-  return { ...typed(flight, expectedBy(flight), value, refusal), owners };
+  const expected = expectedBy(flight);
+  const read = typed(flight, expected, value, refusal);
+  if (expected !== flight.kind || !flight.kind.custom || isStatus(read.object))
+    return { ...read, owners };
+  // A custom object is not pruned on this way: a null stays, and validation will refuse it.
+  return { ...read, object: { ...(value as KubeObject), metadata: read.object.metadata }, owners };
 }
 
 /** What is merged as maps is converted and not decoded, which has other words for a number (runtime/converter.go). */
@@ -492,8 +499,21 @@ export function validate(turn: ServerTurn, flight: InFlight): Verdict {
   const kind = found as Kind; // routing has found it
   if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
     return PASSED;
+  if (existing === null && kind.custom?.isEnding)
+    return refuse(
+      forbidden(
+        kind,
+        object.metadata.name,
+        'create not allowed while custom resource definition is terminating',
+      ),
+    );
   const causes: Causes = [
-    ...metadataCauses(object, existing, kind.name),
+    ...metadataCauses(
+      object,
+      existing,
+      kind.name,
+      kind.custom !== null || kind.type === 'CustomResourceDefinition',
+    ),
     ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
   ].filter(
     ({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)),

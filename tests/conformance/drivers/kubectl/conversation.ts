@@ -6,6 +6,7 @@ import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
+import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { pathOf } from '../../../../src/kube/api';
 import type { KubeObject, Node, Status } from '../../../../src/kube/types';
@@ -142,14 +143,19 @@ export class Conversation {
     while (live.now < end && live.now - quietSince < quiet) {
       runTo(live, live.now + SECOND / 4);
       const now = objectsIn(live);
-      if (now !== seen) quietSince = live.now;
+      // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
+      if (
+        now !== seen ||
+        (wait.startsWith('DaemonSet') && outcomeOfObjects(live.present).pods.ending > 0)
+      )
+        quietSince = live.now;
       seen = now;
     }
   }
 
   private async say(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
     const { live } = this.session;
-    runTo(live, live.now + START);
+    awaitStart(live);
     const home = join(this.folder, 'home');
     const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
@@ -223,6 +229,16 @@ const MOST_MILLIS = 30_000;
 
 function moment(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 10));
+}
+
+/** A write takes 25 ms here and took a few there: a chain of them that is still going on gets as long again. */
+function awaitStart(live: LiveRun): void {
+  const end = live.now + 2 * START;
+  runTo(live, live.now + (START * 3) / 4);
+  for (let seen = -1; live.now < end && seen !== objectsIn(live); ) {
+    seen = objectsIn(live);
+    runTo(live, live.now + START / 4);
+  }
 }
 
 function runTo(live: LiveRun, at: number): void {
@@ -324,6 +340,13 @@ function documentOf(setup: readonly KubeObject[]): object {
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
     start: `${start.slice(0, 19)}Z`,
-    cluster: { nodes, apiserver: { tokens: 'tok-admin,admin,uid-admin,system:masters' } },
+    cluster: {
+      nodes,
+      apiserver: {
+        // The recorded server has published no address of its own.
+        flags: { 'endpoint-reconciler-type': 'none' },
+        tokens: 'tok-admin,admin,uid-admin,system:masters',
+      },
+    },
   };
 }

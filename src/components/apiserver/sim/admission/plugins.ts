@@ -24,6 +24,8 @@ import { runtimeClass } from './runtimeClass';
 import { serviceAccount } from './serviceAccount';
 import { storageObjectInUseProtection } from './storageObjectInUseProtection';
 import { taintNodesByCondition } from './taintNodesByCondition';
+import { validatingAdmissionPolicy } from './validatingAdmissionPolicy';
+import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './webhooks';
 
 /** In the order in which the server runs them, whatever the order of its flags (pkg/kubeapiserver/options/plugins.go). */
 const PLUGINS: readonly Plugin[] = [
@@ -59,6 +61,9 @@ const PLUGINS: readonly Plugin[] = [
   denyServiceExternalIPs,
   unmodelled('PodTopologyLabels'),
   unmodelled('MutatingAdmissionPolicy'),
+  mutatingAdmissionWebhook,
+  validatingAdmissionPolicy,
+  validatingAdmissionWebhook,
   resourceQuota,
   alwaysDeny,
 ];
