@@ -7,8 +7,8 @@ metadata:
     en: The API server checks in a fixed order. The first station that objects answers.
     ko: API 서버는 정해진 순서로 검사해요. 처음 막은 곳이 답해요.
   question:
-    en: A request has two faults. Which one do you hear of?
-    ko: 요청에 잘못이 둘이에요. 어느 쪽을 듣게 될까요?
+    en: Two faults. Which one is reported?
+    ko: 잘못이 둘이면 어느 쪽을 들을까요?
   topic: apiserver
   level: 1
   minutes: 4

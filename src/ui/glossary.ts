@@ -4,7 +4,7 @@ import type { Segment } from './narration';
 
 /**
  * One name for each thing, in sentences, on the stage and in Explore, and the line that stands behind it. The order is
- * that of the path: what one meets first stands first.
+ * that of the path: what one meets first stands first. The file is long because that is one list.
  */
 export interface Term {
   readonly name: { readonly en: string; readonly ko: string };

@@ -68,7 +68,14 @@ export const PATH: readonly Chapter[] = [
       en: 'Every change passes the API server and gets a number in etcd.',
       ko: '모든 변경은 API 서버를 지나 etcd에서 번호를 받아요.',
     },
-    lessons: ['rejected', 'options', 'etc-to-etcd', 'revisions-watch', '○lease-expires', 'two-writers'],
+    lessons: [
+      'rejected',
+      'options',
+      'etc-to-etcd',
+      'revisions-watch',
+      '○lease-expires',
+      'two-writers',
+    ],
   },
   {
     name: { en: 'One truth, several copies', ko: '진실은 하나, 사본은 여럿' },

@@ -4,12 +4,12 @@ import type { KubeObject, Pod } from '../../kube/types';
 import type { ClusterWorld, Moment } from '../contract';
 import type { KubectlState } from '../kubectl/types';
 import { lastNoted, runIndex } from '../noted';
+import type { Flags } from './commandLine';
 import { fieldsOf } from './flags';
 import { type Passage, passageOf, serverIn } from './passages';
 import { roleOf } from './sim/access/roleRules';
 import { infoOf } from './sim/requestInfo';
 import type { ApiServerState } from './types';
-import { type Flags } from './commandLine';
 
 /** What the five stations are drawn from: a server, the request that was last sent by hand, and what judges it. */
 export interface GateView {
@@ -70,7 +70,8 @@ function lastSent({ history, step }: Moment): Sent | null {
 const restartsOf = runIndex(
   () => [] as { id: number; to: string; names: string[] }[],
   (all, { id, to, body }) => {
-    if (body.type === 'FLAGS' && 'set' in body) all.push({ id, to, names: Object.keys(body.set ?? {}) });
+    if (body.type === 'FLAGS' && 'set' in body)
+      all.push({ id, to, names: Object.keys(body.set ?? {}) });
   },
 );
 
@@ -84,7 +85,9 @@ export function gateOf(moment: Moment): GateView | null {
   const then = serverIn(sent?.world ?? moment.world, id);
   const request =
     then.starts === server.starts && then.status === status ? sent?.request : undefined;
-  const restart = restartsOf(moment.history).findLast((one) => one.id < moment.step && one.to === id);
+  const restart = restartsOf(moment.history).findLast(
+    (one) => one.id < moment.step && one.to === id,
+  );
   const namespace = request === undefined ? '' : infoOf(request).namespace;
   const within = <T extends KubeObject>(resource: string) =>
     cachedUnder<T>(server, `${resource}/${namespace}`);

@@ -297,7 +297,10 @@ function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passa
     const held = reply === undefined ? 'waiting' : 'stopped';
     const isSkipped = i >= reached && i < end && flight.tries === 0;
     const changes = changesAt(stage, flight);
-    const passed = (isSkipped || OPTIONAL.includes(stage)) && facts.length + changes.length === 0 ? 'idle' : 'passed';
+    const passed =
+      (isSkipped || OPTIONAL.includes(stage)) && facts.length + changes.length === 0
+        ? 'idle'
+        : 'passed';
     return { stage, fate: isOver ? passed : held, facts, changes };
   });
   return {
@@ -316,7 +319,9 @@ function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passa
 function isStoresWord({ stage, refusedBy }: InFlight, { code, body }: Reply): boolean {
   const isTry = stage === 'mutation' || stage === 'validation';
   // A conflict between field managers has causes.
-  return isTry && refusedBy === '' && (code === 404 || code === 409) && !(body as Status).details?.causes;
+  return (
+    isTry && refusedBy === '' && (code === 404 || code === 409) && !(body as Status).details?.causes
+  );
 }
 
 /** These work only for requests that give them a reason. */

@@ -99,7 +99,11 @@ describe('the five stations', () => {
     expect(picture(doing(options, ...deeds.slice(0, 1))).said).toContain(
       'plugin "Magic" is unknown',
     );
-    expect(gateOf(doing(options, ...deeds))).toMatchObject({ state: 'serving', failure: '', turned: ['enable-admission-plugins'] });
+    expect(gateOf(doing(options, ...deeds))).toMatchObject({
+      state: 'serving',
+      failure: '',
+      turned: ['enable-admission-plugins'],
+    });
   });
 });
 

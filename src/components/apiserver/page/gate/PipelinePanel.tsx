@@ -183,7 +183,12 @@ function Why(props: { passage: Passage; stage: Step | null; option: string; word
       {step.facts.length > 0 && <pre lang="en">{step.facts.join('\n')}</pre>}
       {step.changes.map(({ by, lines }) => (
         // Defaults are many, and always the same.
-<details open={by !== 'defaults'} key={by + lines.join()} className="pipeline-change" lang="en">
+        <details
+          open={by !== 'defaults'}
+          key={by + lines.join()}
+          className="pipeline-change"
+          lang="en"
+        >
           <summary>{by}</summary>
           <pre>{lines.join('\n')}</pre>
         </details>

@@ -438,6 +438,7 @@ function clipped(text: string, most: number): string {
 
 /** Four lines at most: the panel has all of it. */
 function wrapped(text: string, most: number): string[] {
-  const lines = text.match(new RegExp(`\\S.{0,${most - 1}}(?:(?=\\s|$)|(?<=\\]\\.))|\\S{${most}}`, 'g')) ?? [];
+  const lines =
+    text.match(new RegExp(`\\S.{0,${most - 1}}(?:(?=\\s|$)|(?<=\\]\\.))|\\S{${most}}`, 'g')) ?? [];
   return lines.length > 4 ? [...lines.slice(0, 3), clipped(lines.slice(3).join(' '), most)] : lines;
 }
