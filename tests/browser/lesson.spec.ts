@@ -87,6 +87,15 @@ function faultsOf(page: Page): Promise<readonly string[]> {
     if (all('[data-missing]').length > 0) faults.push('a fact is missing');
     const said = document.querySelector('.say')?.textContent ?? '';
     if (said.trim() === '') faults.push('nothing is said');
+    for (const term of all('.say button.term')) {
+      const tail = term.nextSibling?.nextSibling;
+      if (!(tail instanceof Text) || !/^\S/.test(tail.data)) continue;
+      const letter = new Range();
+      letter.setStart(tail, 0);
+      letter.setEnd(tail, 1);
+      if (letter.getBoundingClientRect().left < term.getBoundingClientRect().right - 2)
+        faults.push(`a line begins with "${tail.data}"`);
+    }
     const ground = stage.getBoundingClientRect();
     // Where a phone has no room for both, the end's words stand alone.
     const picture = stage.querySelector('.picture');

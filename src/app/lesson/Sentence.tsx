@@ -49,7 +49,9 @@ export function Words({ segments, lang }: Said) {
         const key = `${index} ${segment.kind}`;
         switch (segment.kind) {
           case 'text':
-            return <Unbroken key={key} text={segment.text} />;
+            return (
+              <Unbroken key={key} text={segment.text.slice(tailOf(segments, index - 1).length)} />
+            );
           case 'code':
             return <code key={key}>{segment.text}</code>;
           case 'fact':
@@ -59,7 +61,12 @@ export function Words({ segments, lang }: Said) {
               </b>
             );
           case 'term':
-            return <TermMark key={key} name={segment.name} text={segment.text} lang={lang} />;
+            return (
+              <span key={key} className="unbroken">
+                <TermMark name={segment.name} text={segment.text} lang={lang} />
+                {tailOf(segments, index)}
+              </span>
+            );
           case 'missing':
             return (
               <i key={key} data-missing={segment.name}>
@@ -71,6 +78,14 @@ export function Words({ segments, lang }: Said) {
       })}
     </>
   );
+}
+
+/** The full stop or particle behind a term: a browser would begin a line with it, since the term is a button. */
+function tailOf(segments: readonly Segment[], index: number): string {
+  const next = segments[index + 1];
+  return segments[index]?.kind === 'term' && next?.kind === 'text'
+    ? (next.text.split(/\s/)[0] ?? '')
+    : '';
 }
 
 /** No line ends within a name such as node-2. */
