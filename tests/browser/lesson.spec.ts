@@ -183,6 +183,7 @@ test('what cannot be the answer is no guess, and tells nothing while the questio
   page,
 }) => {
   await toTheEndOf(page, 2);
+  await expect(page.locator('.picture.asking')).toBeAttached();
   // The thing itself lies under what can be pressed.
   await page.locator('[data-entity="etcd/e4"]').dispatchEvent('click');
   await expect(sentence(page)).toHaveAttribute('data-step', '2');
