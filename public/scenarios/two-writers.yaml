@@ -42,13 +42,20 @@ timeline:
     file: ann.yaml
     patch: &image { spec: { template: { spec: { containers: [{ name: web, image: "shop:2" }] } } } }
   - { at: 23s, do: replace, file: ann.yaml }
-  - { when: &refusal { path: kubectl.failed, equals: 1 }, plus: 1s, do: save, object: deployment/web, file: ann.yaml }
+  - {
+      when: &refusal { path: kubectl.failed, equals: 1 },
+      plus: 1s,
+      do: save,
+      object: deployment/web,
+      file: ann.yaml,
+    }
   - { when: *refusal, plus: 2s, name: again, do: edit, file: ann.yaml, patch: *image }
   - { when: *refusal, plus: 3s, do: replace, file: ann.yaml }
 moments:
   asked: { when: { event: { type: typed }, after: read } }
   bob-sends: { when: { event: { type: typed, where: { command: kubectl replace -f bob.yaml } } } }
-  ann-sends: { when: { event: &sends { type: typed, where: { command: kubectl replace -f ann.yaml } } } }
+  ann-sends:
+    { when: { event: &sends { type: typed, where: { command: kubectl replace -f ann.yaml } } } }
   refused: { when: *refusal }
   resent: { when: { event: *sends, after: again } }
   both: { when: { event: { type: printed }, after: resent } }
@@ -57,7 +64,10 @@ expect:
   - { at: { moment: refused }, path: kubectl.last.output, contains: the object has been modified }
   - { path: kubectl.failed, equals: 1 }
   - { path: objects.deployments.default/web.spec.replicas, equals: 5 }
-  - { path: objects.deployments.default/web.spec.template.spec.containers.web.image, equals: "shop:2" }
+  - {
+      path: objects.deployments.default/web.spec.template.spec.containers.web.image,
+      equals: "shop:2",
+    }
   - { path: raft.violations, equals: 0 }
 figure: copies
 lesson:
@@ -102,9 +112,15 @@ lesson:
       options:
         - text: { en: It is three again, ko: 다시 셋이 돼요 }
           if: { at: reveal, path: objects.deployments.default/web.spec.replicas, equals: 3 }
-          because: { en: Only if her copy named no version., ko: 사본에 버전이 안 적혀 있을 때만 그래요. }
+          because:
+            { en: Only if her copy named no version., ko: 사본에 버전이 안 적혀 있을 때만 그래요. }
         - text: { en: "Five, with Ann’s image", ko: 다섯에 Ann의 이미지까지 }
-          if: { at: reveal, path: objects.deployments.default/web.spec.template.spec.containers.web.image, equals: "shop:2" }
+          if:
+            {
+              at: reveal,
+              path: objects.deployments.default/web.spec.template.spec.containers.web.image,
+              equals: "shop:2",
+            }
           because:
             en: Nobody knows which line she meant.
             ko: 어느 줄을 고쳤는지 아무도 몰라요.

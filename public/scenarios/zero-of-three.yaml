@@ -39,7 +39,12 @@ timeline:
             spec:
               containers: [{ name: nginx, image: "nginx:1.27" }]
   # Whoever has deleted the quota has nothing to mend.
-  - when: { path: objects.resourcequotas.default/rq-demo.kind, equals: ResourceQuota, after: understood }
+  - when:
+      {
+        path: objects.resourcequotas.default/rq-demo.kind,
+        equals: ResourceQuota,
+        after: understood,
+      }
     name: mend
     do: apply
     objects:
@@ -109,7 +114,8 @@ lesson:
           because: { en: In this run it was not refused., ko: 이번 실행에서는 거절당하지 않았어요. }
         - text: { en: The pod, ko: 파드 }
           if: { at: reveal, path: pods.pending, atLeast: 1 }
-          because: { en: There is no pod. None was ever stored., ko: 파드가 없어요. 저장된 적도 없어요. }
+          because:
+            { en: There is no pod. None was ever stored., ko: 파드가 없어요. 저장된 적도 없어요. }
         - text: { en: The node, ko: 노드 }
           because: { en: No pod ever came that far., ko: 거기까지 간 파드가 없어요. }
   - stop: { moment: tried, plus: 200ms }
