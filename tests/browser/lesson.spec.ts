@@ -87,6 +87,15 @@ function faultsOf(page: Page): Promise<readonly string[]> {
     if (all('[data-missing]').length > 0) faults.push('a fact is missing');
     const said = document.querySelector('.say')?.textContent ?? '';
     if (said.trim() === '') faults.push('nothing is said');
+    for (const term of all('.say button.term')) {
+      const tail = term.nextSibling?.nextSibling;
+      if (!(tail instanceof Text) || !/^\S/.test(tail.data)) continue;
+      const letter = new Range();
+      letter.setStart(tail, 0);
+      letter.setEnd(tail, 1);
+      if (letter.getBoundingClientRect().left < term.getBoundingClientRect().right - 2)
+        faults.push(`a line begins with "${tail.data}"`);
+    }
     const ground = stage.getBoundingClientRect();
     // Where a phone has no room for both, the end's words stand alone.
     const picture = stage.querySelector('.picture');
@@ -174,6 +183,7 @@ test('what cannot be the answer is no guess, and tells nothing while the questio
   page,
 }) => {
   await toTheEndOf(page, 2);
+  await expect(page.locator('.picture.asking')).toBeAttached();
   // The thing itself lies under what can be pressed.
   await page.locator('[data-entity="etcd/e4"]').dispatchEvent('click');
   await expect(sentence(page)).toHaveAttribute('data-step', '2');
