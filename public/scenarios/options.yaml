@@ -91,13 +91,19 @@ expect:
   - { path: objects.pods.default/tool.kind, equals: Pod }
 figure: gate
 lesson:
+  - stop: { moment: first, plus: -1s }
+    show: [stations, switches]
+    clauses:
+      - en: "The API server is started with options: its switches. Here are seven of them."
+        ko: API 서버는 옵션이라는 스위치들을 달고 시작해요. 그중 일곱 개예요.
+    noteRef: A3
   - from: { moment: first-sent }
     stop: { moment: refused }
     show: [stations, switches, request]
     lasts: 2400ms
     clauses:
-      - en: The API server is started with switches. You want a privileged pod.
-        ko: API 서버에는 스위치들이 있어요. privileged 파드를 요청해요.
+      - en: You want a privileged pod.
+        ko: privileged 파드를 요청해요.
       - en: It is refused.
         ko: 거절당해요.
         when: { moment: refused }
@@ -109,7 +115,7 @@ lesson:
         en: Which switch decides?
         ko: 어느 스위치가 정할까요?
       options:
-        - text: { en: admission-plugins, ko: admission-plugins 옵션 }
+        - text: { en: admission-plugins, ko: 승인 플러그인 옵션 }
           if: { fact: stage, equals: admission }
           because:
             en: It was refused before admission.
