@@ -54,7 +54,13 @@ export class Room {
     release = '1.34',
   ) {
     this.cluster = new KubeCluster({
-      cluster: { etcd: { members: 1 }, nodes: 0, clients: [{ name: 'c1' }] },
+      cluster: {
+        etcd: { members: 1 },
+        nodes: 0,
+        clients: [{ name: 'c1' }],
+        // Only the controllers of the case work: nobody makes the account that pods would wait for.
+        apiserver: { flags: { 'disable-admission-plugins': 'ServiceAccount' } },
+      },
       start: timestamp(0, parseTime(now) - BEGIN * 1_000_000),
       kubeVersion: `${release}.9`,
       ready: 0,

@@ -25,6 +25,8 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
   'a kubelet in the recording':
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
+  // Three rollouts overtook each other there, and how long each command took was not noted.
+  'the pace of the recording': /combined from similar events\): Scaled/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
 
