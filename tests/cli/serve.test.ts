@@ -197,8 +197,12 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
 
   test('is told by Orrery itself what is not modelled', async () => {
     const session = await opening();
-    const driver = { apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name: 'j' } };
-    writeFileSync(join(folder, 'driver.json'), JSON.stringify(driver));
+    const devices = {
+      apiVersion: 'resource.k8s.io/v1',
+      kind: 'DeviceClass',
+      metadata: { name: 'j' },
+    };
+    writeFileSync(join(folder, 'devices.json'), JSON.stringify(devices));
     for (const [command, words] of [
       [
         'run x --image ngnix --overrides {"spec":{"nodeName":"node-a"}}',
@@ -206,7 +210,7 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
       ],
       ['logs x', /Orrery: the resource "pods.log" is not modelled yet/],
       ['create job j --image busybox', /Orrery: This Job is stored, but its controller is not/],
-      ['apply -f driver.json', /not modelled yet.*no matches for kind "CSIDriver"/s],
+      ['apply -f devices.json', /not modelled yet.*no matches for kind "DeviceClass"/s],
     ] as const)
       expect((await run(session, ...command.split(' '))).stderr).toMatch(words);
     for (const path of [`${PODS}/nobody`, '/api/v1/nonsense'])

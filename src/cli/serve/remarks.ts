@@ -17,7 +17,7 @@ export function remarked(
   const info = infoOf(request);
   const { code, body } = answer;
   if (code === 404) return unserved(info, answer);
-  // So kubectl looks for a kind that it does not find; `get` would ask for pages.
+  // So kubectl looks for a kind whose group it does not find; `get` would ask for pages.
   if (info.verb === 'list' && request.path.endsWith('/customresourcedefinitions'))
     return warning(answer, `A few built-in kinds are not modelled yet; ${LISTED}`);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return answer;

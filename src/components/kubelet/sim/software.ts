@@ -50,7 +50,12 @@ export function programOf(container: Container, known: ImageSpec | null): Progra
 function portsOf(container: Container, usual: number | undefined): number[] {
   const { image = '', command = [], args = [], volumeMounts = [], ports = [] } = container;
   const named = ports.map(({ containerPort }) => containerPort);
-  if (usual === undefined) return named;
+  // Controllers and agents, which are started with arguments, often have a port for their health that they do not name.
+  const probed = [container.startupProbe, container.livenessProbe, container.readinessProbe]
+    .map((probe) => probe?.httpGet?.port)
+    .filter((port) => typeof port === 'number');
+  if (usual === undefined)
+    return named.length > 0 && args.length > 0 ? [...named, ...probed] : named;
   const mounts = volumeMounts.filter(({ mountPath }) => !/^\/var\/run\/secrets\//.test(mountPath));
   const isAsPublished =
     fullReference(image).startsWith('docker.io/library/') &&
