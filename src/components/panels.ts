@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import { cluster, map } from './apiserver/page/panels';
+import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import { owners, ownersPicture, replicas, rollout } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
@@ -22,6 +22,8 @@ export const PANELS = [
   latency,
   board,
   picture,
+  pipeline,
+  stations,
   ownersPicture,
   copiesPicture,
 ] as const;
@@ -39,6 +41,7 @@ export const FIGURES = [
   placement,
   owners,
   copies,
+  gate,
 ] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];
