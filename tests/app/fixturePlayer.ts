@@ -153,6 +153,13 @@ export class FixturePlayer implements Player {
       etcdKey: null,
       kubeObject: null,
       apiAnswers: [],
+      pipeline: {
+        requests: [],
+        passage: null,
+        variant: null,
+        options: [],
+        cast: { tokens: [], namespaces: [], users: [] },
+      },
       auditLog: [],
       etcdReached: null,
       explain: null,

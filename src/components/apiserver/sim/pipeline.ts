@@ -173,12 +173,26 @@ function keep(turn: ServerTurn, flight: InFlight): void {
   turn.state = { ...turn.state, inFlight: next };
 }
 
+type Listener = (flight: InFlight, answer: Reply) => void;
+let listener: Listener | null = null;
+
+/** Tells of each request that is answered during `play`. No world and no event depends on it. */
+export function overhear(listen: Listener, play: () => void): void {
+  listener = listen;
+  try {
+    play();
+  } finally {
+    listener = null;
+  }
+}
+
 /** The answer leaves, and the request is over. */
 export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { request, stage, warnings } = flight;
   const { code, body, headers } = presented(turn, flight, answer);
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
+  listener?.(flight, answer);
   const why =
     code >= 400
       ? {
