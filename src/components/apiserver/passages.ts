@@ -175,7 +175,6 @@ function alternatives({ options }: ApiServerState, { origin, refuser, steps }: P
     ...['AlwaysAllow', 'AlwaysDeny', 'RBAC', 'Node,RBAC']
       .filter((modes) => modes !== options['authorization-mode'].join())
       .map((modes) => `--authorization-mode=${modes}`),
-    `--enable-priority-and-fairness=${!options['enable-priority-and-fairness']}`,
   ];
   if (options['token-auth-file'] !== '') offered.push('--token-auth-file=');
   if (options['cors-allowed-origins'].length > 0) offered.push('--cors-allowed-origins=');
