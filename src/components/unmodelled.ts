@@ -86,6 +86,41 @@ const GAPS: readonly Gap[] = [
     '그 컨트롤러는 아직 모델에 없어요',
   ),
   {
+    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
+    unless: (_, kube) =>
+      /"orrery\/(label|deny|warn|delay|silent)"/.test(JSON.stringify(kube?.objects)),
+    en: (name) => [
+      `No program really runs, so ready pods of "${name}" allow everything`,
+      'unless their Service has the annotation orrery/deny, orrery/label or orrery/silent',
+    ],
+    ko: (name) => [
+      `프로그램을 실제로 실행하지 않아서 "${name}"의 준비된 파드는 모든 요청을 허용해요`,
+      '다르게 하려면 Service에 orrery/deny, orrery/label, orrery/silent 어노테이션을 붙이세요',
+    ],
+  },
+  {
+    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.url$/,
+    en: (url) => [
+      `There is nothing outside the cluster, so each call of ${url} fails`,
+      'name a Service instead',
+    ],
+    ko: (url) => [
+      `클러스터 바깥은 모델에 없어서 ${url} 호출은 늘 실패해요`,
+      '대신 Service를 지정하세요',
+    ],
+  },
+  {
+    at: /^APIService\.spec\.service\.name$/,
+    en: (name) => [
+      `No program really runs, so "${name}" serves no resources`,
+      'only whether it is available is modelled',
+    ],
+    ko: (name) => [
+      `프로그램을 실제로 실행하지 않아서 "${name}"에는 리소스가 없어요`,
+      '사용 가능한지만 모델에 있어요',
+    ],
+  },
+  {
     at: /^StorageClass\.provisioner$/,
     unless: (name) => name === 'kubernetes.io/no-provisioner',
     en: (name) => [
@@ -250,22 +285,7 @@ const GAPS: readonly Gap[] = [
       `실제 kubelet은 ${seconds}초 뒤에 끝내요`,
     ],
   },
-  {
-    at: /^Service\.spec\.selector\./,
-    en: noEndpoints,
-    ko: () => [
-      'EndpointSlice는 아직 모델에 없어서 셀렉터가 맞아도 Service에 엔드포인트가 없어요',
-      '셀렉터는 kubectl get pods -l로 확인하세요',
-    ],
-  },
 ];
-
-export function noEndpoints(): readonly [string, string] {
-  return [
-    'EndpointSlices are not modelled yet, so a Service has no endpoints even if its selector is right',
-    'try the selector with kubectl get pods -l',
-  ];
-}
 
 /** The images of everybody's examples, with a tag that looks like one of theirs: a warning would be noise. */
 const ORDINARY =

@@ -59,6 +59,7 @@ async function fetchAhead(): Promise<void> {
     fetchInquiries(),
     import('../components/scheduler/board'),
     import('../components/scheduler/sim/cel'),
+    import('../components/apiserver/cel/programs'),
   ]);
 }
 

@@ -1,7 +1,7 @@
 import { infoOf } from '../../components/apiserver/sim/requestInfo';
 import type { RequestInfo } from '../../components/apiserver/types';
 import type { KubeSpec } from '../../components/spec';
-import { noEndpoints, unmodelledOf } from '../../components/unmodelled';
+import { unmodelledOf } from '../../components/unmodelled';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import type { KubeObject, Status } from '../../kube/types';
 
@@ -17,7 +17,7 @@ export function remarked(
   const info = infoOf(request);
   const { code, body } = answer;
   if (code === 404) return unserved(info, answer);
-  // So kubectl looks for a kind that it does not find; `get` would ask for pages.
+  // So kubectl looks for a kind whose group it does not find; `get` would ask for pages.
   if (info.verb === 'list' && request.path.endsWith('/customresourcedefinitions'))
     return warning(answer, `A few built-in kinds are not modelled yet; ${LISTED}`);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return answer;
@@ -67,6 +67,5 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
     reason,
     code,
   };
-  const refused = { ...answer, code, body };
-  return resource.startsWith('endpoint') ? warning(refused, noEndpoints().join('; ')) : refused;
+  return { ...answer, code, body };
 }

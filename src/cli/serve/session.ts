@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { stringify } from 'yaml';
+import { fetchAdmissionCel } from '../../components/apiserver/cel';
 import { partsOf } from '../../components/list';
 import { readDocument } from '../../scenario/read';
 import type { UserAction } from '../../scenario/types';
@@ -60,6 +61,8 @@ export async function openSession(
   if (!('scenario' in read))
     throw new Error(read.findings.map(({ message }) => message).join('; '));
   const { scenario } = read;
+  // Nobody knows what a real client will send.
+  await fetchAdmissionCel();
   const live = new LiveRun(
     { scenario, seed, actions },
     await partsOf(scenario.cluster, [scenario, actions]),

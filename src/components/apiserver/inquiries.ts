@@ -9,10 +9,12 @@ import { type Explanation, explanation, type Reason as ReasonOf, short } from '.
 import { labelOfRequest } from '../kubeTalk';
 import { lastNoted } from '../noted';
 import { type Change, changesOf, decisionOf } from './apiChanges';
+import { castOf, gateOf } from './gateScenery';
 import { KINDS } from './kinds';
 import { type Definition, definedBy, definitionKind } from './kinds/definitionKind';
 import type { Kind } from './kinds/kind';
 import { storedObjects } from './objects';
+import { type PipelineAsk, pipelineOf } from './passages';
 import { decode } from './sim/etcd';
 import { withOwners } from './sim/fields/managers';
 import { agesAt } from './sim/table';
@@ -53,6 +55,11 @@ export const answers = {
     kubeObject: objectAnswer,
     /** What an API server has answered last, the newest first; leases are renewed all the time and left out. */
     apiAnswers: lastAnswers,
+    /** Requests stage by stage, and who could send another one. */
+    pipeline: (moment: Moment, ask: PipelineAsk) => ({
+      ...pipelineOf(moment, ask),
+      cast: castOf(moment),
+    }),
     /** The last lines of its audit log that have `word` in them, the newest first. */
     auditLog,
   },
@@ -61,6 +68,10 @@ export const answers = {
     const [, about, id = ''] = /^(made|ended)\/(.+)$/.exec(selection) ?? [];
     if (about === undefined) return null;
     return about === 'made' ? explainMade(moment, id) : explainEnd(moment, id);
+  },
+  *scenery(moment, { figure }) {
+    const gate = figure === 'gate' ? gateOf(moment) : null;
+    if (gate !== null) yield ['gate', gate];
   },
 } satisfies Answers;
 

@@ -3,6 +3,7 @@ import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
 import { memberId } from '../etcd/members';
 import type { KubeSpec } from '../spec';
+import { fetchAdmissionCel } from './cel';
 import { outcomeOfObjects } from './objectOutcome';
 import { viewObjects } from './objects';
 import { viewApiServer } from './observe';
@@ -29,7 +30,10 @@ export const apiserver: SimPart = {
       starts: true,
     })),
   prepare: async (written) => {
-    if (/application\/(apply-patch\+)?yaml/.test(JSON.stringify(written))) await fetchYaml();
+    const text = JSON.stringify(written);
+    // A request names the group in its path, a manifest in its version.
+    if (text.includes('admissionregistration')) await fetchAdmissionCel();
+    if (/application\/(apply-patch\+)?yaml/.test(text)) await fetchYaml();
   },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
@@ -43,7 +47,7 @@ export const apiserver: SimPart = {
 
 function stateOf(
   name: string,
-  { epoch, release, apiserver }: KubeSpec,
+  { epoch, release, apiserver, kubelets }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -66,6 +70,7 @@ function stateOf(
       sent: 0,
       calls: [],
     },
+    nodes: kubelets.map((one) => one.name),
     cache: NO_CACHE,
     inFlight: [],
     watchers: SortedMap.of(),

@@ -252,8 +252,10 @@ export function decode(kv: KeyValue): KubeObject {
 
 function parse(value: string): KubeObject {
   const object = JSON.parse(value);
-  const packed: readonly string[] | undefined = object.metadata?.managedFields;
-  if (packed !== undefined) object.metadata.managedFields = packed.map(unpackEntry);
+  const owners: unknown = object.metadata?.managedFields;
+  // Whoever puts an object there past the server writes them in full.
+  if (Array.isArray(owners) && typeof owners[0] === 'string')
+    object.metadata.managedFields = owners.map(unpackEntry);
   return object;
 }
 

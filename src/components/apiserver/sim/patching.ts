@@ -182,6 +182,7 @@ function ordered(
   const named = items.filter((item) => placeIn(order, item) >= 0);
   named.sort((a, b) => placeIn(order, a) - placeIn(order, b));
   const others = items.filter((item) => placeIn(order, item) < 0);
+  others.sort((a, b) => placeIn(live, a) - placeIn(live, b));
   const all: unknown[] = [];
   while (named.length > 0 || others.length > 0) {
     const [left, right] = [others[0], named[0]];

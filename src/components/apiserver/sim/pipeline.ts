@@ -11,6 +11,7 @@ import { authenticate } from './access/authentication';
 import { authorize, impersonate, overreach } from './access/authorization';
 import { questionRule } from './access/reviews';
 import { admit } from './admission/chain';
+import { aggregating } from './aggregator';
 import { audit, recordAnswer } from './audit';
 import { unseenBy } from './cache';
 import { cors } from './cors';
@@ -28,7 +29,6 @@ import { nextStage, type StageEvent } from './requestChart';
 import { infoOf } from './requestInfo';
 import {
   badRequest,
-  forbidden,
   NO_METHOD,
   NO_RESOURCE,
   qualified,
@@ -37,6 +37,7 @@ import {
   timeout,
   unknownError,
 } from './status';
+import { withoutHost } from './subresources';
 import { formOf, partialOf, tableOf } from './table';
 import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
 
@@ -56,7 +57,7 @@ const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
   impersonation: impersonate,
   fairness: seat,
   authorization: authorize,
-  routing: route,
+  routing: aggregating(route),
   negotiation: (_turn, flight) => {
     const refused = negotiate(flight) ?? checkOptions(flight);
     if (refused !== null) return refuse(refused);
@@ -172,12 +173,26 @@ function keep(turn: ServerTurn, flight: InFlight): void {
   turn.state = { ...turn.state, inFlight: next };
 }
 
+type Listener = (flight: InFlight, answer: Reply) => void;
+let listener: Listener | null = null;
+
+/** Tells of each request that is answered during `play`. No world and no event depends on it. */
+export function overhear(listen: Listener, play: () => void): void {
+  listener = listen;
+  try {
+    play();
+  } finally {
+    listener = null;
+  }
+}
+
 /** The answer leaves, and the request is over. */
 export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { request, stage, warnings } = flight;
   const { code, body, headers } = presented(turn, flight, answer);
   const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
   turn.state = { ...turn.state, inFlight };
+  listener?.(flight, answer);
   const why =
     code >= 400
       ? {
@@ -335,7 +350,7 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
     (kind.isNamespaced
       ? namespace !== '' || name === ''
       : namespace === '' || info.resource === 'namespaces');
-  if (!isServed) return refuse(NO_RESOURCE);
+  if (!isServed) return withoutHost(turn, flight, kind) ?? refuse(NO_RESOURCE);
   const isMany = name === '';
   if (kind.isQuestion && (!isMany || verb !== 'create'))
     return refuse(isMany ? NO_METHOD : NO_RESOURCE);
@@ -347,10 +362,6 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
       ? verb !== 'create'
       : isCreated === (verb === 'create') && verb !== 'delete';
   if (!isKnown) return refuse(NO_METHOD);
-  if (verb === 'create' && kind.custom?.isEnding)
-    return refuse(
-      forbidden(kind, name, 'create not allowed while custom resource definition is terminating'),
-    );
   const warnings = kind.deprecation ? [...flight.warnings, kind.deprecation] : flight.warnings;
   return { event: 'PASSED', flight: { ...flight, kind, warnings } };
 }

@@ -9,6 +9,8 @@ import type { UnreachableBody } from '../../network/types';
 import { type AuditPolicy, changed, type FlagChanges } from '../commandLine';
 import type { ApiServerState, EtcdCall } from '../types';
 import { advertise, advertised } from './advertising';
+import { check, checkAll, checkChanged } from './aggregator';
+import { type CallOver, hearPod } from './backends';
 import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
 import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
@@ -218,6 +220,16 @@ function hear(turn: ServerTurn): void {
     case 'WAIT_OVER':
       resumeWaiting(turn, (body as WaitOver).id);
       return;
+    case 'PodReply':
+      hearPod(turn);
+      return;
+    case 'WEBHOOK_OVER':
+      resumeWaiting(turn, (body as CallOver).waiter, { code: 200, body });
+      return;
+    case 'CHECK_API':
+    case 'PROBE_OVER':
+      for (const request of check(turn)) receive(turn, request);
+      return;
     case 'TOO_LATE':
       giveUp(turn, (body as LateBody).id);
       return;
@@ -250,6 +262,7 @@ function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
   }
   if (call.what === 'fill') {
     filled(turn, response as RangeResponse);
+    checkAll(turn);
     askItself(turn, shareSeats(turn));
     resumeReaders(turn);
   } else if (call.what === 'lease') {
@@ -294,6 +307,7 @@ function hearStream(turn: ServerTurn, said: WatchResponseBody): void {
     return;
   }
   const changes = hearCache(turn, said);
+  checkChanged(turn, changes);
   tellWatchers(turn, changes, (key) => anyKindOfKey(turn, key));
   if (changes.some(concernsFairness)) askItself(turn, shareSeats(turn));
   if (noticeDefinitions(turn, changes)) tendDefinitions(turn);

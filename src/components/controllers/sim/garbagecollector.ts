@@ -48,6 +48,7 @@ const OF_CLUSTER: Readonly<Record<string, Cache>> = {
 /** Owners that can be asked for, by their kinds. */
 const OWNERS: Readonly<Record<string, Cache>> = {
   Pod: 'pods',
+  Service: 'services',
   ConfigMap: 'configmaps',
   ServiceAccount: 'serviceaccounts',
   ReplicaSet: 'replicasets',

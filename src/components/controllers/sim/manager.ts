@@ -17,6 +17,8 @@ import { roleAggregation, rootCaPublisher, serviceAccountController } from './ac
 import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
+import { endpointSliceController } from './endpoints/slices';
+import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector } from './garbagecollector';
 import { namespaceController } from './namespace';
@@ -57,6 +59,8 @@ export const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  endpointsController,
+  endpointSliceController,
   resourceQuotaController,
   volumeBinder,
   claimProtection,

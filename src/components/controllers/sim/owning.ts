@@ -2,6 +2,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
+import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
 import { selects } from '../../../kube/labelSelectors';
 import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
@@ -19,6 +20,7 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  Service,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
 import { ask, fail, type Job, type Sync } from './syncing';
@@ -33,6 +35,9 @@ interface Kinds {
   readonly daemonsets: DaemonSet;
   readonly controllerrevisions: ControllerRevision;
   readonly nodes: Node;
+  readonly services: Service;
+  readonly endpoints: Endpoints;
+  readonly endpointslices: EndpointSlice;
   readonly leases: Lease;
   readonly namespaces: Namespace;
   readonly serviceaccounts: KubeObject;
@@ -54,6 +59,9 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
   controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
+  services: { apiVersion: 'v1', resource: 'services' },
+  endpoints: { apiVersion: 'v1', resource: 'endpoints' },
+  endpointslices: { apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices' },
   leases: {
     apiVersion: 'coordination.k8s.io/v1',
     resource: 'leases',

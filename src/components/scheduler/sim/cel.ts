@@ -1,9 +1,20 @@
-import { type ASTNode, Environment, type ParseResult } from '@marcbachmann/cel-js';
 import type { Pod } from '../../../kube/types';
+import {
+  type ASTNode,
+  calledBy,
+  EXCEEDED,
+  evaluated,
+  MACROS,
+  meteredEnvironment,
+  nodesOf,
+  type ParseResult,
+  PER_CALL,
+  wrong,
+} from '../../meteredCel';
 import type { Amounts, NodeInfo, Snapshot } from '../types';
 import { requestsOf } from './podRequests';
 
-/** The only file that knows the CEL library: what an expression sees, and what keeps it from running for long. */
+/** What a scoring expression sees, and what it may call. */
 
 /** For one search: a node's score, or why there is none. */
 export type Program = (pod: Pod, snapshot: Snapshot) => (node: NodeInfo) => number | string;
@@ -19,7 +30,7 @@ export interface Mistake {
 export function compile(source: string): Program | Mistake {
   try {
     const run = environment.parse(source);
-    refuseUnbounded(run.ast);
+    for (const node of nodesOf(run.ast)) refuseUnbounded(node);
     const { error, type = '' } = run.check();
     if (error !== undefined) throw error;
     if (type !== 'int' && type !== 'dyn') throw wrong(`${NO_INT}, not ${type}`, run.ast);
@@ -30,11 +41,6 @@ export function compile(source: string): Program | Mistake {
 }
 
 const NO_INT = 'must evaluate to int';
-
-/** In the form of the library's own errors. */
-function wrong(summary: string, { start, end }: ASTNode): Error {
-  return Object.assign(new Error(summary), { summary, range: { start, end } });
-}
 
 function mistakeOf(source: string, error: unknown): Mistake {
   // Other errors are worded by the engine, and so differently in each.
@@ -52,7 +58,7 @@ class CelNode {}
 const NAMED = { name: 'string', labels: 'map<string, string>', annotations: 'map<string, string>' };
 const AMOUNTS = 'map<string, int>';
 
-const environment = new Environment({ enableOptionalTypes: true, limits: { maxDepth: 64 } })
+const environment = meteredEnvironment()
   .registerType('Pod', {
     ctor: CelPod,
     fields: {
@@ -72,11 +78,7 @@ const environment = new Environment({ enableOptionalTypes: true, limits: { maxDe
   .registerVariable('pods', 'list<Pod>')
   .registerVariable('nodes', 'map<string, Node>')
   .registerFunction('min(int, int): int', (a: bigint, b: bigint) => (a < b ? a : b))
-  .registerFunction('max(int, int): int', (a: bigint, b: bigint) => (a > b ? a : b))
-  .registerFunction('meter(ast): int', () => ({
-    typeCheck: (checker: { getType(name: string): unknown }) => checker.getType('int'),
-    evaluate: meter,
-  }));
+  .registerFunction('max(int, int): int', (a: bigint, b: bigint) => (a > b ? a : b));
 
 function namedOf({ name, labels = {}, annotations = {} }: Partial<Pod['metadata']> = {}) {
   return {
@@ -132,56 +134,26 @@ function variablesOf(pod: Pod, snapshot: Snapshot) {
   };
 }
 
-/** Steps. The larger is what the API server allows one expression (apiserver apis/cel, PerCallLimit). */
-const LIMIT = { node: 100_000, pod: 1_000_000 };
-/** cel-go's words. */
-const EXCEEDED = new Error('operation cancelled: actual cost limit exceeded');
-/** `exists` and `||` pass over errors, and making one takes as long as so many steps. */
-const ERROR_COST = 50;
-let stepsLeft = 0;
-/** Whose operand is being worked out. */
-let above: ASTNode;
+/** Steps. */
+const LIMIT = { node: 100_000, pod: PER_CALL };
 
 function scorerOf(source: string, run: ParseResult, variables: object) {
   let left = LIMIT.pod;
   return (node: NodeInfo): number | string => {
-    const granted = Math.min(left, LIMIT.node);
-    stepsLeft = granted;
-    above = run.ast;
-    let result: number | string;
-    try {
-      const value = run(Object.assign(variables, { node: nodeOf(node) }));
-      result = typeof value === 'bigint' ? Number(value) : NO_INT;
-    } catch (error) {
-      result = mistakeOf(source, error).message;
-    }
-    left -= granted - stepsLeft;
-    return stepsLeft < 0 ? EXCEEDED.message : result;
+    Object.assign(variables, { node: nodeOf(node) });
+    const { value, error, spent } = evaluated(run, variables, Math.min(left, LIMIT.node));
+    left -= spent;
+    if (error === EXCEEDED) return EXCEEDED.message;
+    if (error !== undefined) return mistakeOf(source, error).message;
+    return typeof value === 'bigint' ? Number(value) : NO_INT;
   };
 }
 
-/** They only hand their operands on. */
-const MACROS = [
-  'has',
-  'all',
-  'exists',
-  'exists_one',
-  'map',
-  'filter',
-  'bind',
-  'orValue',
-  'hasValue',
-];
 /** Their time grows with the size of their operands and no faster, unlike that of `matches` and `join`. */
 const FUNCTIONS =
   'size int double string min max contains startsWith endsWith indexOf lastIndexOf substring split trim lowerAscii upperAscii'.split(
     ' ',
   );
-const READING = new Set(['==', '!=', '<', '<=', '>', '>=', '+', 'in']);
-
-function calledBy(node: ASTNode): string {
-  return node.op === 'call' || node.op === 'rcall' ? node.args[0] : '';
-}
 
 function refuseUnbounded(node: ASTNode): void {
   const called = calledBy(node);
@@ -190,47 +162,4 @@ function refuseUnbounded(node: ASTNode): void {
   // The type of `{a: a}` is twice as long as that of `a`, and is worked out before any step is counted.
   if (node.op === 'map' && node.args.some(([key]) => key.op !== 'value'))
     throw wrong('keys of a map must be literals', node);
-  if (node.op === 'value') return;
-  for (const below of [node.args].flat(3)) if (typeof below !== 'string') refuseUnbounded(below);
 }
-
-function spend(steps: number): void {
-  stepsLeft -= steps;
-  if (stepsLeft < 0) throw EXCEEDED;
-}
-
-/** For reading a value to its ends; with `isDeep` false, for no more than counting what it holds. */
-function spendOn(value: unknown, isDeep: boolean): void {
-  if (typeof value === 'string') spend(value.length >> 3);
-  if (typeof value !== 'object' || value === null || !isDeep) return;
-  for (const part of value instanceof Map ? value.values() : Object.values(value)) {
-    spend(1);
-    spendOn(part, true);
-  }
-}
-
-interface Evaluator {
-  run(node: ASTNode, scope: unknown): unknown;
-}
-
-/** The library has no cost limit. But it hands a macro its evaluator, whose `run` each step passes. */
-function meter(evaluator: Evaluator): void {
-  const run = evaluator.run.bind(evaluator);
-  evaluator.run = (node, scope) => {
-    spend(1);
-    const user = above;
-    above = node;
-    try {
-      const value = run(node, scope);
-      if (READING.has(user.op)) spendOn(value, true);
-      else if (FUNCTIONS.includes(calledBy(user))) spendOn(value, false);
-      return value;
-    } catch (error) {
-      stepsLeft -= ERROR_COST;
-      throw error;
-    } finally {
-      above = user;
-    }
-  };
-}
-environment.evaluate('meter(0)');

@@ -68,6 +68,8 @@ interface ExpectedEvent {
 export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   daemonset: ['daemonset-controller'],
   deployment: ['deployment-controller', 'replicaset-controller'],
+  endpoints: ['endpoints-controller'],
+  endpointslice: ['endpointslice-controller'],
   garbagecollector: ['garbage-collector-controller'],
   namespace: ['namespace-controller'],
   // They were one until 1.29, and cases ask what becomes of the pods.

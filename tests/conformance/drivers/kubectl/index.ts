@@ -9,9 +9,7 @@ const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
 /** Kinds that have no controller yet, by what one types for them. */
 const OTHER_KINDS: Readonly<Record<string, string>> = {
-  APIService: 'apiservices?',
   CronJob: 'cronjobs?|cj',
-  EndpointSlice: 'endpoints?|endpointslices?|ep',
   HorizontalPodAutoscaler: 'hpa|autoscale',
   Job: 'jobs?',
   StatefulSet: 'sts|statefulsets?',
@@ -19,21 +17,23 @@ const OTHER_KINDS: Readonly<Record<string, string>> = {
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
-  EndpointSlice: /^Endpoints: /m,
-  'logs and exec': /kubectl (?:logs|exec|attach|port-forward|top|cp) (?![\s\S]*is forbidden: User)/,
+  // Whatever is answered without a kubelet is compared.
+  'logs and exec': /^kubectl (?:logs|exec|attach|port-forward|top|cp) .*\n.*\n./,
   'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
   // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
   'a kubelet in the recording':
     /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
+  // Three rollouts overtook each other there, and how long each command took was not noted.
+  'the pace of the recording': /combined from similar events\): Scaled/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
 const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
 const LISTS_PODS =
-  /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events)\b/;
+  /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events|controllerrevisions)\b/;
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({
