@@ -7,6 +7,12 @@ import { gzipSync } from 'node:zlib';
  */
 const KB = 1024;
 const BUDGETS = { home: 150, scenario: 400, component: 80 };
+/** Budgets that are not met (docs/decisions/029). Each says so, and fails when it grows beyond this. */
+const OVERDRAWN = {
+  'a scenario of a cluster with Kubernetes': 510,
+  'a scenario of a laboratory': 410,
+  'apiserver alone': 180,
+};
 const ASSETS = 'dist/assets/';
 
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
@@ -118,8 +124,9 @@ function sizeOf(names) {
 function say(what, names, budget) {
   const size = sizeOf(new Set(names)) / KB;
   const bound = budget === undefined ? '' : `, of ${budget} KB`;
-  process.stdout.write(`${size.toFixed(1).padStart(7)} KB  ${what}${bound}\n`);
-  if (size > budget) process.exitCode = 1;
+  const over = size > budget ? ': OVER BUDGET' : '';
+  process.stdout.write(`${size.toFixed(1).padStart(7)} KB  ${what}${bound}${over}\n`);
+  if (size > (OVERDRAWN[what] ?? budget)) process.exitCode = 1;
 }
 
 say('home', [...page, ...home], BUDGETS.home);

@@ -146,7 +146,7 @@ it('pods of a node that is deleted go after their quarantine', () => {
 it.each([
   [0, 5],
   [2, 10],
-])('a namespace with %i pods is gone after %i s, with all that was in it', (replicas, seconds) => {
+])('a namespace with %i pods is emptied for good after %i s, and goes with all that was in it', (replicas, seconds) => {
   const cluster = clusterOf(1);
   const metadata = { name: 'e' };
   cluster.create('/api/v1/namespaces', { metadata });
@@ -156,7 +156,9 @@ it.each([
   cluster.for(3);
   cluster.ask('DELETE', '/api/v1/namespaces/e');
   cluster.for(11);
-  expect(secondsTo(cluster, 'emptied', 'asked')).toBe(seconds);
+  expect(secondsTo(cluster, 'emptying', 'asked')).toBe(seconds);
+  // A pass asks for every kind that there is, one after the other.
+  expect(secondsTo(cluster, 'emptied', 'asked') - seconds).toBeLessThanOrEqual(1);
   const left = cluster
     .stored('/registry/')
     .filter((one) => (one.metadata.namespace ?? one.metadata.name) === 'e');

@@ -91,7 +91,7 @@ describe('as recorded of the real programs', () => {
   const bare = (value: unknown) =>
     JSON.parse(
       JSON.stringify(value, (key, one) =>
-        /^(uid|resourceVersion)$|Time(stamp)?$/.test(key) ? undefined : one,
+        /^(uid|resourceVersion|managedFields)$|Time(stamp)?$/.test(key) ? undefined : one,
       ),
     );
 

@@ -1,4 +1,3 @@
-import { decodeAs } from './decoding';
 import type { ApiRequest } from '../../../kube/api';
 import { pathOf } from '../../../kube/api';
 import { sinceStart, timestamp } from '../../../kube/time';
@@ -16,6 +15,7 @@ import { type Kind, withField } from '../kinds/kind';
 import { isEmptied } from '../kinds/namespaceKind';
 import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
 import type { InFlight, Reply, Verdict } from '../types';
+import { decodeAs } from './decoding';
 import { endingDefinition } from './definitions';
 import type { ServerTurn } from './etcd';
 import { conflict, forbidden } from './status';
