@@ -16,6 +16,7 @@ export const apiserverNames: Names = {
     'ApiRefused',
     'ApiDial',
     'ApiAccepted',
+    'listFailed',
     'PodCall',
     'PodReply',
     'replied',
