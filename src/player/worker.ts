@@ -55,7 +55,8 @@ function reply(message: Reply): void {
 /** Fetches what other runs than this one need, so that they can be played without a network. */
 async function fetchAhead(): Promise<void> {
   await Promise.allSettled([
-    ...COMPONENTS.map(({ part }) => part()),
+    // Each as for a run in which a request's body is YAML, whose reader comes on demand.
+    ...COMPONENTS.map(async ({ part }) => (await part()).prepare?.(['application/yaml'])),
     fetchInquiries(),
     import('../components/scheduler/board'),
     import('../components/scheduler/sim/cel'),
