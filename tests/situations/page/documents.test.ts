@@ -248,7 +248,6 @@ timeline:
           containers: [{image: "nginx:1.27"}, {image: "shop:1"}, {image: "a:broken"}, {image: "nginx:1.161"}]}}}}
 `);
   expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
-    'objects.1.spec.selector.a',
     'objects.2.provisioner',
     'timeline.0.objects.0.spec.template.spec.containers.3.image',
   ]);
