@@ -166,14 +166,37 @@ function Failed({ error, retry }: { error: unknown; retry: () => Promise<void> }
 export function later<T>(load: () => Promise<T>): () => Promise<T> {
   let fetched: Promise<T> | null = null;
   const fetchIt = () => {
-    fetched ??= load().catch((error: unknown) => {
-      fetched = null;
-      throw new NotFetched(error);
-    });
+    fetched ??= Promise.all([load(), ...[...lostStyles].map(restyle)]).then(
+      ([code]) => code,
+      (error: unknown) => {
+        fetched = null;
+        throw new NotFetched(error);
+      },
+    );
     return fetched;
   };
   waiting.add(fetchIt);
   return fetchIt;
+}
+
+/** The bundler asks for a style sheet once: at the second try a part would come without it. */
+const lostStyles = new Set<HTMLLinkElement>();
+globalThis.document?.addEventListener(
+  'error',
+  ({ target }) => {
+    if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') lostStyles.add(target);
+  },
+  { capture: true },
+);
+
+/** Whose it is cannot be known, so one that fails again holds nobody up. */
+function restyle(lost: HTMLLinkElement): Promise<unknown> {
+  const again = lost.cloneNode();
+  lostStyles.delete(lost);
+  lost.replaceWith(again);
+  return new Promise((resolve) => {
+    for (const end of ['load', 'error']) again.addEventListener(end, resolve);
+  });
 }
 
 /** Not the code's fault: the network is gone, or the server has a newer version. */

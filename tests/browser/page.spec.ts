@@ -27,6 +27,16 @@ test('a part that does not arrive stays in its place, and comes with "try again"
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
 });
 
+test('styles that did not arrive come with the second try', async ({ page }) => {
+  await page.route('**/assets/Stage-*.css', (route) => route.abort());
+  await page.goto('./#/s/first-election?free=1&t=0s');
+  await expect(failed(page).first()).toBeVisible();
+  await page.unroute('**/assets/Stage-*.css');
+  const styles = page.waitForResponse('**/assets/Stage-*.css');
+  await page.evaluate(() => window.dispatchEvent(new Event('online')));
+  expect((await styles).ok()).toBe(true);
+});
+
 test('after a new deployment "try again" comes back to the same instant, branch and answers', async ({
   page,
 }) => {

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../ui/orrery';
 import { texts } from './lessonTexts';
 import { segmentAt, segmentsOf } from './segments';
@@ -54,7 +54,24 @@ function Passed() {
   return <i style={{ '--passed': `${100 * share}%` } as React.CSSProperties} />;
 }
 
+/** Whether the step that was asked for has kept the viewer waiting: on a slow machine its run is not there yet. */
+function useIsLate(): boolean {
+  const shown = useScreen((screen) => screen.step);
+  const isBehind = useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shown);
+  const [isLate, setLate] = useState(false);
+  useEffect(() => {
+    if (!isBehind) return;
+    const timer = setTimeout(() => setLate(true), 700);
+    return () => {
+      clearTimeout(timer);
+      setLate(false);
+    };
+  }, [isBehind]);
+  return isLate;
+}
+
 function Buttons() {
+  const isLate = useIsLate();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const { moves, screening } = useWatching();
   const state = useScreen((screen) => screen.state);
@@ -72,6 +89,7 @@ function Buttons() {
     ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
   );
   const isAsking = asked?.state === 'open' && !isGuessed;
+  const onward = isLast ? words.nextLesson : isAsking ? words.showMe : words.next;
   return (
     <div className="steps">
       <button type="button" className="btn back" disabled={isFirst} onClick={moves.back}>
@@ -94,8 +112,10 @@ function Buttons() {
         className={`btn next ${state === 'over' && !isAsking && !hasNoNext ? 'primary' : ''}`}
         disabled={state === 'coming' || (hasNoNext && state === 'over')}
         onClick={moves.next}
+        aria-label={onward}
+        aria-busy={isLate}
       >
-        {isLast ? words.nextLesson : isAsking ? words.showMe : words.next}
+        {isLate ? words.computing : onward}
       </button>
     </div>
   );

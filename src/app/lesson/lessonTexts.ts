@@ -23,6 +23,7 @@ interface LessonTexts {
   readonly goOn: string;
   readonly next: string;
   readonly showMe: string;
+  readonly computing: string;
   readonly nextLesson: string;
   readonly picture: string;
   readonly options: string;
@@ -70,6 +71,7 @@ const en: LessonTexts = {
   goOn: 'Play',
   next: 'Next',
   showMe: 'Show me',
+  computing: 'Working…',
   nextLesson: 'Next lesson',
   picture: 'Picture',
   options: 'Your guess',
@@ -115,6 +117,7 @@ const ko: LessonTexts = {
   goOn: '재생',
   next: '다음',
   showMe: '바로 보기',
+  computing: '계산 중…',
   nextLesson: '다음 레슨',
   picture: '그림',
   options: '예측',
