@@ -11,7 +11,8 @@ const port = process.env.ORRERY_PORT;
 
 export default defineConfig({
   testDir: 'tests/browser',
-  fullyParallel: true,
+  // Neighbours in a file mostly open the same run, which their page then has already.
+  fullyParallel: false,
   workers: 2,
   timeout: 60_000,
   // A machine that others keep busy takes its time; what fails then is no fault.

@@ -1,9 +1,29 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { THRIFT as execArgv } from './scripts/thrift.mjs';
 
 /** The full counts take as long as they take: a slow machine is no failed test. */
 const testTimeout = process.env.ORRERY_FULL === '1' ? 900_000 : 120_000;
-/** A run makes a new world for each event, and nearly all of them are garbage at once. No core is idle that could help with that. */
-const execArgv = ['--max-semi-space-size=64', '--single-threaded-gc'];
+
+/**
+ * Files that ask for a document. A worker that meets a file of another environment is ended, with all that it has
+ * loaded, compiled and run, so these must not stand between the others.
+ */
+const MOUNTED = readdirSync('tests', { recursive: true, encoding: 'utf8' })
+  .map((file) => `tests/${file.replaceAll('\\', '/')}`)
+  .filter((file) => /\.test\.tsx?$/.test(file))
+  .filter((file) => readFileSync(file, 'utf8').includes('@vitest-environment'));
+
+/** Vitest takes a short file for a quick one. These would come last, and leave a core idle. */
+const LONG = /\/(?:scenario\/shipped|conformance\/vectors|cli\/kubectl|kube\/convergence)\.test/;
+
+class LongFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) => (LONG.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
+}
 
 /**
  * Vitest reads an imported name through a getter at each use, which is much of a simulation's time. Our modules stand in
@@ -30,6 +50,7 @@ export default defineConfig({
   test: {
     // By itself it would leave one of two cores idle.
     maxWorkers: 2,
+    sequence: { sequencer: LongFirst },
     projects: [
       {
         plugins: [bindImports],
@@ -38,7 +59,9 @@ export default defineConfig({
           // Its modules hold no state but code that was fetched: files may share them, and what they have run.
           isolate: false,
           execArgv,
-          include: ['tests/**/*.test.ts'],
+          include: ['tests/**/*.test.{ts,tsx}'],
+          exclude: MOUNTED,
+          sequence: { groupOrder: 1 },
           setupFiles: ['tests/setup/properties.ts', 'tests/setup/throwing.ts'],
           testTimeout,
         },
@@ -50,7 +73,9 @@ export default defineConfig({
           name: 'mounted',
           isolate: false,
           execArgv,
-          include: ['tests/**/*.test.tsx'],
+          include: MOUNTED,
+          // A second one would load everything again. They come first, while the page is built.
+          maxWorkers: 1,
           setupFiles: ['tests/setup/properties.ts'],
           testTimeout,
         },

@@ -3,23 +3,26 @@ import { Window } from 'happy-dom';
 import { type ComponentType, createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { PATH } from '../src/app/gallery/lessonPath';
 import {
   OVERVIEW_ROOMS,
   PICTURE_ROOMS,
   type Picture,
   type PictureRoom,
 } from '../src/app/gallery/library';
-import type { Opening } from '../src/app/gallery/poster';
+import { entryOf, type Opening, openingOf, posterOf } from '../src/app/gallery/poster';
 import { sharesOf } from '../src/app/lesson/room';
 import { readCluster } from '../src/components/apiserver/page/clusterMarks';
 import { drawCluster } from '../src/components/apiserver/page/drawCluster';
 import { layoutOverview } from '../src/components/apiserver/page/overviewLayout';
+import { partsOf } from '../src/components/list';
 import type { Figure, FigureProps } from '../src/components/panel';
 import { figureOf } from '../src/components/panels';
 import type { HeadStart } from '../src/player/headStart';
 import { InProcessPlayer } from '../src/player/inProcess';
 import { Film, type Shot } from '../src/player/paced';
 import type { Scenario } from '../src/scenario/types';
+import { parseScenario } from '../src/scenario/yaml';
 import type { Lang } from '../src/store/view';
 
 /**
@@ -29,12 +32,43 @@ import type { Lang } from '../src/store/view';
 
 type Drawn = Extract<Picture, { kind: 'figure' }>['drawn'];
 
-export function beginningOf(scenario: Scenario): Promise<HeadStart> {
-  return new InProcessPlayer().headStart({ scenario, seed: scenario.seed, actions: [] });
+/** A file is imported in four ways, and read and run once. */
+function once<K, V>(make: (key: K) => V): (key: K) => V {
+  const made = new Map<K, V>();
+  return (key) => {
+    const value = made.get(key) ?? make(key);
+    made.set(key, value);
+    return value;
+  };
+}
+
+export const read = once((text: string) => parseScenario(text));
+
+export const beginningOf = once((scenario: Scenario) =>
+  new InProcessPlayer().headStart({ scenario, seed: scenario.seed, actions: [] }),
+);
+
+/** Only the lesson that home begins with has one. */
+const homeOpeningOf = once(async (scenario: Scenario) =>
+  scenario.id === PATH[0]?.lessons[0]
+    ? openingOf(scenario, await partsOf(scenario.cluster, scenario))
+    : null,
+);
+
+export async function listed(scenario: Scenario) {
+  return { ...entryOf(scenario), command: (await homeOpeningOf(scenario))?.command };
+}
+
+export async function pictureOf(scenario: Scenario): Promise<Picture> {
+  const drawn = await firstPictureOf(scenario, await beginningOf(scenario));
+  const opening = await homeOpeningOf(scenario);
+  return drawn === null
+    ? { kind: 'mini', layout: posterOf(scenario, await partsOf(scenario.cluster, scenario)) }
+    : { kind: 'figure', drawn, ...(opening && { overview: await overviewOf(opening) }) };
 }
 
 /** null = the lesson has no figure, or its first step does not come in its run. */
-export async function firstPictureOf(
+async function firstPictureOf(
   scenario: Scenario,
   { scenes: [scene = null] }: HeadStart,
 ): Promise<Drawn | null> {
@@ -56,7 +90,7 @@ export async function firstPictureOf(
 }
 
 /** The cluster that home's command is typed into, as what stands inside an SVG. */
-export function overviewOf({ objects, command }: Opening): Promise<Drawn> {
+function overviewOf({ objects, command }: Opening): Promise<Drawn> {
   const draw = (lang: Lang, room: PictureRoom) => {
     const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
     drawCluster(svg, layoutOverview(readCluster(objects), OVERVIEW_ROOMS[room], lang, command));

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { chromium } from './chromium.mjs';
+import { THRIFT } from './thrift.mjs';
 
 /**
  * `npm test`: everything, on two cores. What does not wait for something else runs at the same time; what is
@@ -13,6 +14,7 @@ const NO_BROWSER =
 /** Of the examples that properties draw: another one finds other faults, and the same one finds them again. */
 const SEED = process.env.ORRERY_SEED ?? '20260101';
 const PATH = [resolve('node_modules/.bin'), process.env.PATH].join(delimiter);
+const IN_NODE = ['knip', 'vite', 'vitest', 'playwright'];
 mkdirSync(OUT, { recursive: true });
 
 /** Parts in the order in which they are printed. The first that is not over speaks at once, the others wait. */
@@ -38,7 +40,10 @@ class Part {
   /** Runs a program to its end; whether it ended well. */
   run(command, args, env = {}) {
     return new Promise((done) => {
-      const child = spawn(command, args, {
+      const [program, ...first] = IN_NODE.includes(command)
+        ? [process.execPath, ...THRIFT, join('node_modules/.bin', command)]
+        : [command];
+      const child = spawn(program, [...first, ...args], {
         stdio: ['ignore', 'pipe', 'pipe'],
         env: { ...process.env, PATH, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }), ...env },
       });

@@ -88,7 +88,7 @@ test.describe('a branch', () => {
   });
 
   test('can be named, switched, dropped and brought back, and is kept in the link', async ({
-    page,
+    reloading: page,
   }) => {
     await open(page, '#/s/minority-leader?t=2.92s&lang=en');
     await deed(page, 'stop');

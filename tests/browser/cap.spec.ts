@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { LaneView } from '../../src/components/laboratory/laneView';
 import type { SimEvent } from '../../src/kernel/types';
-import { parseScenario } from '../../src/scenario/yaml';
-import { historyFor } from '../support/parts';
-import { expect, expectAccessible, open, SIZES, test } from './support/test';
+import { shortLaboratory } from './support/links';
+import { expect, expectAccessible, inNode, open, SIZES, test } from './support/test';
 
 const ID = 'cap-side-by-side';
 const CUT = 10;
@@ -16,10 +15,15 @@ const SIDES: Readonly<Record<string, readonly string[]>> = {
 
 /** What the shipped scenario's trace says, counted without the simulation's own measurements. */
 async function tallyOf(...lanes: readonly string[]): Promise<Record<string, number>[]> {
+  const { historyOf, parseScenario } = await inNode();
   const parsed = parseScenario(readFileSync(`public/scenarios/${ID}.yaml`, 'utf8'));
   if ('problems' in parsed) throw new Error('the shipped scenario is valid');
   const { scenario } = parsed;
-  const history = historyFor({ scenario, seed: scenario.seed, actions: [] });
+  const history = await historyOf({
+    scenario: { ...scenario, until: AT * 1_000_000 },
+    seed: scenario.seed,
+    actions: [],
+  });
   history.complete();
   return lanes.map((lane) => {
     const counts: Record<string, number> = {};
@@ -87,7 +91,7 @@ test('the counts in the tables are those of an independent tally of the trace', 
 test('the round-trip slider moves the measured point of etcd, and undo brings it back', async ({
   page,
 }) => {
-  await open(page, `#/s/${ID}?t=9s&free=1`);
+  await open(page, `${await shortLaboratory()}?t=9s&free=1`);
   const before = await lane(page, 'etcd');
   const slider = page.getByRole('slider', { name: 'Round trip' });
   await expect(slider).toBeVisible();
@@ -110,7 +114,9 @@ test('the round-trip slider moves the measured point of etcd, and undo brings it
 /** Far machines and few requests: a run that is quick to compute anew. */
 const ELSE = 'pacelc-else';
 
-test('clients ask more often and for other reads, and the link says so', async ({ page }) => {
+test('clients ask more often and for other reads, and the link says so', async ({
+  reloading: page,
+}) => {
   await open(page, `#/s/${ELSE}?t=4s&free=1`);
   const before = await lane(page, 'majority');
   const offered = ({ rows }: LaneView) => rows.reduce((all, row) => all + row.offered, 0);
@@ -163,7 +169,7 @@ test('what was set from the beginning on is taken back step by step', async ({ p
 });
 
 test('a cut from the menu parts all stores at once, and heals', async ({ page }) => {
-  await open(page, `#/s/${ID}?t=5s&free=1`);
+  await open(page, `${await shortLaboratory()}?t=5s&free=1`);
   await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
   await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
   await expect

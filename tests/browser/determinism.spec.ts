@@ -2,8 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { parse } from 'yaml';
-import { SHIPPED, seedsOf } from '../scenario/shipped';
-import { expect, test } from './support/test';
+import { expect, inNode, test } from './support/test';
 import type { TraceOf } from './support/traces';
 
 /**
@@ -48,20 +47,23 @@ function hashIn(what: TraceOf): Promise<string> {
 }
 
 /** Every day one seed of a laboratory or of a whole cluster, all three of them in the full run. */
-function seedsHere(id: string): ReadonlySet<string> {
-  const scenario = SHIPPED.find((one) => one.id === id);
-  if (scenario === undefined) return new Set();
-  const isLong = scenario.cluster.kube !== null && process.env.ORRERY_FULL !== '1';
-  return new Set((isLong ? [42] : seedsOf(scenario)).map(String));
+async function seedsHere(document: unknown, bySeed: Record<string, string>) {
+  const read = (await inNode()).readDocument(document);
+  if (!('scenario' in read)) return [];
+  const { cluster, seed: own } = read.scenario;
+  const only = cluster.kube !== null ? 42 : cluster.lab !== null ? own : null;
+  return Object.entries(bySeed).filter(
+    ([seed]) => process.env.ORRERY_FULL === '1' || only === null || Number(seed) === only,
+  );
 }
 
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
-  const seeds = Object.entries(bySeed).filter(([seed]) => seedsHere(id).has(seed));
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
   test(`${name}: Chromium's worker gives the traces of Node`, async () => {
+    const seeds = await seedsHere(document(), bySeed);
     expect(seeds).not.toHaveLength(0);
     for (const [seed, hash] of seeds)
       expect(await hashIn({ document: document(), seed: Number(seed), branch, worker })).toBe(hash);
@@ -69,6 +71,7 @@ for (const [name, bySeed] of Object.entries(hashes)) {
 
   if (['minority-leader', 'first-election'].includes(name))
     test(`${name}: Chromium's page gives them, too`, async () => {
+      const seeds = await seedsHere(document(), bySeed);
       expect(seeds.map(([seed]) => seed)).toEqual(['1', '7', '42']);
       for (const [seed, hash] of seeds)
         expect(

@@ -1,9 +1,7 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/link/link';
-import { readDocument } from '../../src/scenario/read';
-import { historyFor } from '../support/parts';
 import { STORE } from './support/storeDocument';
-import { expect, expectAccessible, open, SIZES, snapshot, test } from './support/test';
+import { expect, expectAccessible, inNode, open, SIZES, snapshot, test } from './support/test';
 
 const COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
 const FUTURE = 'etcdserver: mvcc: required revision is a future revision';
@@ -18,9 +16,14 @@ async function link(query: string, document: object = STORE): Promise<string> {
  * without asking the store itself. Only successful writes count; a transaction's branch is what the client printed.
  */
 async function statesOfTrace(): Promise<readonly Readonly<Record<string, string>>[]> {
+  const { historyOf, readDocument } = await inNode();
   const read = readDocument(STORE);
   if (!('scenario' in read)) throw new Error('the document is valid');
-  const history = historyFor({ scenario: read.scenario, seed: read.scenario.seed, actions: [] });
+  const history = await historyOf({
+    scenario: read.scenario,
+    seed: read.scenario.seed,
+    actions: [],
+  });
   history.complete();
   const states: Record<string, string>[] = [{}, {}];
   const write = (change: (state: Record<string, string>) => void) => {

@@ -64,7 +64,9 @@ test('the Enter key sends the typed command, which names a pod of the picture', 
   await expect(page).toHaveURL(/#\/s\/replicas-heal/);
 });
 
-test('whoever comes back finds the own chapter, and goes on at the own step', async ({ page }) => {
+test('whoever comes back finds the own chapter, and goes on at the own step', async ({
+  reloading: page,
+}) => {
   await open(page, '#/s/first-election?step=3');
   await page.evaluate(() => {
     window.location.hash = '/';

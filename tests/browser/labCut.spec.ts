@@ -1,9 +1,11 @@
 import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/components/network/types';
+import { shortLaboratory } from './support/links';
 import { expect, expectAccessible, fingerprint, open, SIZES, test } from './support/test';
 
 /** Before anything is cut. */
 const WHOLE = '#/s/cap-side-by-side?t=5s&free=1';
+const SHORT = `${await shortLaboratory()}?t=5s&free=1`;
 const LATER = 7_000_000;
 const STRIP = '.lane-0 svg.cap-strip';
 const OVER = '.lane-0 svg.cut-overlay';
@@ -46,7 +48,7 @@ async function stroke(page: Page, points: readonly { x: number; y: number }[]): 
 }
 
 async function cutting(page: Page): Promise<void> {
-  await open(page, WHOLE);
+  await open(page, SHORT);
   await page.keyboard.press('x');
   await expect(page.locator(OVER)).toBeVisible();
 }
@@ -154,7 +156,7 @@ test('Alt cuts one way only, and a link has a sheet of its own', async ({ page }
 });
 
 test('situations of the design are deeds like any other', async ({ page }) => {
-  await open(page, WHOLE);
+  await open(page, SHORT);
   await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
   await page.getByRole('button', { name: /^S2/ }).click();
   await expect

@@ -7,7 +7,7 @@ import { expect, expectAccessible, open, ready, snapshot, test } from './support
 const WATCHED = readdirSync('public/scenarios')
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => ({ name, text: readFileSync(`public/scenarios/${name}`, 'utf8') }))
-  .filter(({ text }) => (parse(text) as { figure?: string }).figure !== undefined)
+  .filter(({ text }) => /^figure:/m.test(text))
   .map(({ name }) => name.slice(0, -'.yaml'.length))
   .sort();
 
@@ -30,6 +30,7 @@ for (const id of WATCHED)
         await page.setViewportSize({ width, height });
         // Every step stands at once: what plays first would be pressed to its end instead of on.
         await page.emulateMedia({ reducedMotion: 'reduce' });
+        await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
         await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
         // No key leads on before the first scene has come.
         await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
@@ -216,7 +217,7 @@ test('on a phone the thing that will answer has a box for it until one has guess
 });
 
 test('a guess is kept through a reload, and its reason stands where it was wrong', async ({
-  page,
+  reloading: page,
 }) => {
   await toTheEndOf(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);

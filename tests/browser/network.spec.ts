@@ -128,7 +128,7 @@ test('a cut drawn across the canvas, across the ring, around members, by taps an
 });
 
 test('undo takes a cut back, redo brings it again, and the link carries it elsewhere', async ({
-  page,
+  reloading: page,
 }) => {
   await open(page, WHOLE);
   const before = await fingerprint(page);
@@ -190,7 +190,9 @@ test('a preset is one undo, and a healed network stays healed', async ({ page })
   });
 });
 
-test('what is written into the link table becomes an action in the link', async ({ page }) => {
+test('what is written into the link table becomes an action in the link', async ({
+  reloading: page,
+}) => {
   await openCutting(page);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Links, one by one' }).click();

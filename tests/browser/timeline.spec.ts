@@ -77,7 +77,9 @@ test('a member and a state make a condition of their own', async ({ page }) => {
   await expect.poll(async () => (await snapshot(page)).at).toBe(3_165_480);
 });
 
-test('a bookmark survives a reload, can be named, followed and removed', async ({ page }) => {
+test('a bookmark survives a reload, can be named, followed and removed', async ({
+  reloading: page,
+}) => {
   await open(page, '#/s/minority-leader?t=2s&free=1');
   await page.keyboard.press('b');
   await expect(flags(page)).toHaveCount(1);

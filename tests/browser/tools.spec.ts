@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { ENGINE } from '../../src/link/link';
-import { parseScenario } from '../../src/scenario/yaml';
 import {
   expect,
   expectAccessible,
   fingerprint,
+  inNode,
   open,
   ready,
   SIZES,
+  saveData,
   snapshot,
   test,
 } from './support/test';
@@ -46,7 +47,9 @@ async function copiedLink(page: Page): Promise<string> {
 }
 
 async function elsewhere(browser: Browser, url: string): Promise<Page> {
-  const page = await (await browser.newContext()).newPage();
+  const context = await browser.newContext();
+  await saveData(context);
+  const page = await context.newPage();
   await page.goto(url);
   await ready(page);
   return page;
@@ -102,7 +105,9 @@ test.describe('the palette', () => {
   });
 });
 
-test('single keys can be switched off, and stay off after a reload', async ({ page }) => {
+test('single keys can be switched off, and stay off after a reload', async ({
+  reloading: page,
+}) => {
   await open(page, '#/s/minority-leader?free=1');
   await page.keyboard.press('?');
   const single = page.getByRole('switch', { name: /Single-key shortcuts/ });
@@ -188,6 +193,7 @@ test.describe('sharing', () => {
       page.getByRole('button', { name: 'Download file' }).click(),
     ]);
     expect(download.suggestedFilename()).toBe('minority-leader.yaml');
+    const { parseScenario } = await inNode();
     const parsed = parseScenario(readFileSync(await download.path(), 'utf8'));
     if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.problems));
     expect(parsed.scenario.seed).toBe(7);
@@ -199,7 +205,9 @@ test.describe('sharing', () => {
 });
 
 test.describe('a proof that does not fit', () => {
-  test('is told, and explained when nothing but the fingerprint differs', async ({ page }) => {
+  test('is told, and explained when nothing but the fingerprint differs', async ({
+    reloading: page,
+  }) => {
     await open(page, '#/s/minority-leader?t=4.1s');
     const link = await copiedLink(page);
     await page.goto('about:blank');
@@ -215,7 +223,7 @@ test.describe('a proof that does not fit', () => {
     await expect(notice).toHaveCount(0);
   });
 
-  test('leads to where the replay leaves the recorded way', async ({ page }) => {
+  test('leads to where the replay leaves the recorded way', async ({ reloading: page }) => {
     await open(page, '#/s/minority-leader?t=4.1s');
     const link = await copiedLink(page);
     // The second half of the way is another one, as a changed rule of a newer engine would make it.

@@ -1,6 +1,5 @@
 import { parseArgs } from 'node:util';
 import type { Io } from '../../src/cli/io';
-import { driverFor } from './drivers';
 import { areaOf, type CaseResult, casesOf, vectorFiles } from './play';
 
 /** `npm run conformance -- [DIR…] [--area NAME] [--json]`: plays test vectors drawn from the real systems. */
@@ -26,6 +25,8 @@ export async function conformance(args: readonly string[], io: Io): Promise<numb
     );
     return 2;
   }
+  // They bring the whole simulation along, which a mistyped command need not wait for.
+  const { driverFor } = await import('./drivers');
   const results: CaseResult[] = [];
   for (const file of chosen) {
     const { cases, close } = casesOf(file, driverFor);

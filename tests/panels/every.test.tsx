@@ -1,12 +1,12 @@
 import { act, type ReactNode, Suspense } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { sharesOf } from '../../src/app/lesson/room';
 import type { Figure, Panel, Size } from '../../src/components/panel';
 import { FIGURES, PANELS } from '../../src/components/panels';
 import { Film, LEAD } from '../../src/player/paced';
 import { OrreryContext } from '../../src/ui/orrery';
-import { stage, type TestStage } from '../app/support/stage';
+import { openStage, stage, type TestStage } from '../app/support/stage';
 import { SHIPPED } from '../scenario/shipped';
 
 // @vitest-environment happy-dom
@@ -90,7 +90,9 @@ test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
   'the figure %s draws the first scene of its lesson within the stage of a phone',
   async (name, figure) => {
     const lesson = SHIPPED.find((one) => one.figure === name) ?? expect.fail('no lesson has it');
-    const on = await stage(`#/s/${lesson.id}`, lesson.id);
+    // The rest of its run may be minutes long.
+    const on = await openStage(`#/s/${lesson.id}`, lesson.id);
+    onTestFinished(() => on.session.close());
     const scene = await on.session.query('scene', { step: 0 });
     if (scene === null) expect.fail('its lesson has no scenes');
     const film = new Film(scene, LEAD.sentence);

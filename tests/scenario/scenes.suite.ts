@@ -22,7 +22,12 @@ const STEPS = LESSONS.flatMap((scenario) =>
   ),
 );
 
+/** Several tests in a row ask for the same one. */
+let latest: { readonly key: string; readonly scene: Scene } | null = null;
+
 function sceneIn(scenario: Scenario, seed: number, index: number): Scene {
+  const key = `${scenario.id} ${seed} ${index}`;
+  if (latest?.key === key) return latest.scene;
   const { history, branchOf } = told(scenario, seed);
   const place = {
     history,
@@ -34,6 +39,7 @@ function sceneIn(scenario: Scenario, seed: number, index: number): Scene {
   };
   const scene = sceneOf(place, index, components);
   if (scene === null) throw new Error(`step ${index + 1} of ${scenario.id} has no scene`);
+  latest = { key, scene };
   return scene;
 }
 

@@ -4,6 +4,6 @@ import './lessons.suite';
 import './sheetLessons.suite';
 import './scenes.suite';
 import { afterAll } from 'vitest';
-import { forgetRuns } from './shipped';
+import { forgetOtherSeeds } from './shipped';
 
-afterAll(forgetRuns);
+afterAll(forgetOtherSeeds);

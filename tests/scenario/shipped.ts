@@ -33,17 +33,18 @@ export interface Told {
   readonly branchOf: BranchOf;
 }
 
-const known = new Map<string, Told>();
+const known = new WeakMap<Scenario, Map<number, Told>>();
 
-/** They are hundreds of megabytes, which each later collection of garbage would go through. */
-export function forgetRuns(): void {
-  known.clear();
+/** They are hundreds of megabytes, which each later collection of garbage would go through; own seeds are asked for again. */
+export function forgetOtherSeeds(): void {
+  for (const scenario of SHIPPED)
+    for (const seed of SEEDS) if (seed !== scenario.seed) known.get(scenario)?.delete(seed);
 }
 
-/** The run of a scenario and a seed; all tests of a file share it. */
+/** The run of a scenario and a seed; all tests of a worker share it. */
 export function told(scenario: Scenario, seed: number): Told {
-  const key = `${scenario.id} ${seed}`;
-  const before = known.get(key);
+  const bySeed = known.get(scenario) ?? new Map<number, Told>();
+  const before = bySeed.get(seed);
   if (before !== undefined) return before;
   const runs = new Runs(scenario, seed, partsFor(scenario.cluster));
   const branchOf: BranchOf = (letter) =>
@@ -51,7 +52,7 @@ export function told(scenario: Scenario, seed: number): Told {
       ? null
       : runs.open(letter === 'A' ? [] : (branch(scenario, letter)?.actions ?? []));
   const one = { scenario, seed, history: runs.open([]), branchOf };
-  known.set(key, one);
+  known.set(scenario, bySeed.set(seed, one));
   return one;
 }
 

@@ -60,6 +60,10 @@ export function upstream(events: readonly SimEvent[], { id, causes }: SimEvent):
   return found;
 }
 
+/** Worlds never change: a cluster that was asked for lately need not boot again. */
+const booted = new Map<string, KubeCluster>();
+const BOOTED_MOST = 24;
+
 /** A whole simulated cluster in a test: one steps through it, and asks its API server as any client would. */
 export class KubeCluster {
   private readonly run: ReturnType<typeof compiled>;
@@ -75,12 +79,22 @@ export class KubeCluster {
       cluster,
       ...rest,
     };
+    const key = JSON.stringify([document, seed, ready]);
+    const before = booted.get(key);
+    if (before !== undefined) {
+      this.run = { ...before.run };
+      this.spec = before.spec;
+      this.events = [...before.events];
+      return;
+    }
     const read = readDocument(document);
     if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
     const { system, world } = compiled({ scenario: read.scenario, seed, actions: [] });
     this.run = { system, world };
     this.spec = read.scenario.cluster;
     this.until(ready);
+    booted.set(key, Object.assign(this.fork(), { events: [...this.events] }));
+    for (const old of [...booted.keys()].slice(0, -BOOTED_MOST)) booted.delete(old);
   }
 
   /** Another cluster that begins as this one stands; what happens in one never happens in the other. */
@@ -189,16 +203,17 @@ export class KubeCluster {
     by?: Speaker,
   ): ApiResponse {
     const ask = spoken({ method, path, headers, ...(body !== undefined && { body }) }, by);
-    const asked = this.events.length;
+    let seen = this.events.length;
     this.tell('kubectl/kubectl', { type: 'ASK', ask } as never);
     let id: unknown = null;
     let answer: ApiResponse | null = null;
     this.untilTrue(() => {
-      for (const event of this.events.slice(asked)) {
+      for (const event of this.events.slice(seen)) {
         id ??= event.notes.find(({ reason }) => reason === 'asked')?.data.request ?? null;
         const said = event.body as ApiResponse;
         if (said.type === 'ApiResponse' && said.id === id) answer = said;
       }
+      seen = this.events.length;
       return answer !== null;
     });
     return answer as unknown as ApiResponse;

@@ -36,6 +36,14 @@ export function libraryOf(...ids: readonly string[]): Library {
 }
 
 export async function stage(hash: string, ...more: readonly string[]): Promise<TestStage> {
+  const opened = await openStage(hash, ...more);
+  await opened.session.computed();
+  await opened.session.settled();
+  return opened;
+}
+
+/** The same while its run is still being computed. */
+export async function openStage(hash: string, ...more: readonly string[]): Promise<TestStage> {
   const library = libraryOf('minority-leader', 'first-election', ...more);
   const { place, opening, view } = await resolve(await parseLink(hash), hash, library);
   const store = createOrreryStore(view);
@@ -53,7 +61,5 @@ export async function stage(hash: string, ...more: readonly string[]): Promise<T
   };
   store.setState({ place });
   if (opening !== null) await session.open(opening);
-  await session.computed();
-  await session.settled();
   return { store, session, library, address: createAddress({ bar, store, session, library }) };
 }

@@ -40,3 +40,11 @@ export function deeds(from = 2_000_000): Promise<string> {
     [1_500_000, 'heal', {}],
   ]);
 }
+
+/** The two stores side by side, until just before their lesson's cut: each deed computes all the rest of a run anew. */
+export async function shortLaboratory(): Promise<string> {
+  const { apiVersion, kind, metadata, seed, panels, cluster } = parse(
+    readFileSync('public/scenarios/cap-side-by-side.yaml', 'utf8'),
+  );
+  return `#/x/${await encodePayload({ apiVersion, kind, metadata, seed, panels, cluster, until: '9.5s' })}`;
+}

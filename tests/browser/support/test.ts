@@ -1,9 +1,19 @@
-import AxeBuilder from '@axe-core/playwright';
-import { type Browser, test as base, expect, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import {
+  type Browser,
+  type BrowserContext,
+  test as base,
+  expect,
+  type Page,
+} from '@playwright/test';
+import type Axe from 'axe-core';
 
 interface Pages {
   /** A page that is warm already, and knows nothing of the tests before: see `WarmPage`. */
   readonly page: Page;
+  /** The same for a test that loads its page anew, which would leave `page` cold for the next ones. */
+  readonly reloading: Page;
   /** A first visit: nothing is fetched, compiled or remembered. Costs as much as ten warm ones. */
   readonly cold: Page;
 }
@@ -18,7 +28,15 @@ export const test = base.extend<Pages, { warm: WarmPage }>({
     { scope: 'worker' },
   ],
   page: async ({ warm, viewport, hasTouch, baseURL }, use) => {
-    const page = await warm.reset(baseURL ?? '', viewport ?? SIZES[0], hasTouch);
+    const page = await warm.reset(
+      baseURL ?? '',
+      viewport ?? SIZES[0],
+      hasTouch ? 'fingers' : 'pointer',
+    );
+    await keepQuiet(page, baseURL ?? '', () => use(page));
+  },
+  reloading: async ({ warm, viewport, baseURL }, use) => {
+    const page = await warm.reset(baseURL ?? '', viewport ?? SIZES[0], 'reloading');
     await keepQuiet(page, baseURL ?? '', () => use(page));
   },
   cold: async ({ context, baseURL }, use) => {
@@ -28,23 +46,40 @@ export const test = base.extend<Pages, { warm: WarmPage }>({
 });
 export { expect };
 
+/** As a visitor who saves data: a page that lives for a moment does not fetch all the rest for a hall. */
+export async function saveData(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
+  });
+}
+
+let model: Promise<typeof import('./model')> | undefined;
+
+/** A test that imported the simulation would have every process of Playwright translate it. */
+export async function inNode(): Promise<typeof import('./model')> {
+  const { bundled } = await import('../../../scripts/bundled');
+  model ??= bundled('tests/browser/support/model.ts');
+  return model;
+}
+
+type Purpose = 'pointer' | 'fingers' | 'reloading';
+
 /**
- * The one page of a worker that all its tests share, and a second one for fingers. Opening a page costs more than
+ * The one page of a worker that all its tests share, and one more for each other purpose. Opening a page costs more than
  * most tests do on it, so `window.orrery.reset()` makes it as good as new instead. After a failure Playwright
  * starts another worker, with another page.
  */
 class WarmPage {
-  private readonly pages = new Map<boolean, Page>();
+  private readonly pages = new Map<Purpose, Page>();
 
   constructor(private readonly browser: Browser) {}
 
   async reset(
     baseURL: string,
     { width, height }: { width: number; height: number },
-    hasTouch: boolean,
+    purpose: Purpose,
   ): Promise<Page> {
-    const page = this.pages.get(hasTouch) ?? (await this.open(baseURL, hasTouch));
-    await page.setViewportSize({ width, height });
+    const page = this.pages.get(purpose) ?? (await this.open(baseURL, purpose));
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     // The pointer must hover over nothing.
     await page.mouse.move(0, 0);
@@ -52,7 +87,12 @@ class WarmPage {
       await page.goto('/#/');
       await begun(page);
     }
-    await page.evaluate(() => window.orrery?.reset());
+    await page.evaluate(async () => {
+      await window.orrery?.reset();
+      // Media change with a frame. Without one the page would not hear that the next test reduces motion again.
+      await new Promise(requestAnimationFrame);
+    });
+    await page.setViewportSize({ width, height });
     return page;
   }
 
@@ -60,9 +100,11 @@ class WarmPage {
     for (const page of this.pages.values()) await page.context().close();
   }
 
-  private async open(baseURL: string, hasTouch: boolean): Promise<Page> {
-    const page = await (await this.browser.newContext({ baseURL, hasTouch })).newPage();
-    this.pages.set(hasTouch, page);
+  private async open(baseURL: string, purpose: Purpose): Promise<Page> {
+    const context = await this.browser.newContext({ baseURL, hasTouch: purpose === 'fingers' });
+    if (purpose === 'reloading') await saveData(context);
+    const page = await context.newPage();
+    this.pages.set(purpose, page);
     return page;
   }
 }
@@ -142,13 +184,19 @@ const TAGS = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'];
 /**
  * No violation of WCAG 2.2 AA that a machine can see. It takes longer than most tests, and colours depend on the
  * theme, structure on the surface: each surface is looked at once in each theme, not at each size again. The page has no frames of other origins, so the rules run
- * in it at once (`legacy`), and only what is violated is described: with a thousand marks that is most of the time.
+ * in it at once, and only what is violated is described: with a thousand marks that is most of the time.
  */
 export async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page })
-    .options({ runOnly: { type: 'tag', values: TAGS }, resultTypes: ['violations'] })
-    .setLegacyMode()
-    .analyze();
+  // It stays in a warm page, compiled.
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(
+      readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'),
+    );
+  const violations = await page.evaluate(async (values) => {
+    const { axe } = window as unknown as { axe: typeof Axe };
+    const found = await axe.run({ runOnly: { type: 'tag', values }, resultTypes: ['violations'] });
+    return found.violations;
+  }, TAGS);
   expect(
     violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`,

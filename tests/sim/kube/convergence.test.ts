@@ -116,14 +116,16 @@ function judgeContainers(cluster: KubeCluster, kubelet: string): void {
   const { machine } = cluster.stateOf<KubeletState>(kubelet);
   for (const { name, containers } of machine.pods.values()) {
     const running = containers.filter((one) => isRunning(one, cluster.world.at));
-    expect(running.length, `containers of ${name}`).toBeLessThanOrEqual(1);
+    // After each event: `expect` costs more than the event did.
+    if (running.length > 1) expect(running.length, `containers of ${name}`).toBeLessThanOrEqual(1);
   }
 }
 
 function isDone(cluster: KubeCluster, image: string): boolean {
   const [deployment] = cluster.stored<Deployment>('/registry/deployments/');
-  const pods = cluster.stored<Pod>('/registry/pods/');
   const { updatedReplicas, availableReplicas } = deployment?.status ?? {};
+  if (updatedReplicas !== REPLICAS || availableReplicas !== REPLICAS) return false;
+  const pods = cluster.stored<Pod>('/registry/pods/');
   const running = NODES.flatMap((node) => {
     const { machine } = cluster.stateOf<KubeletState>(`kubelet/${node}`);
     return [...machine.pods.keys()];
@@ -132,9 +134,7 @@ function isDone(cluster: KubeCluster, image: string): boolean {
     pods.length === REPLICAS &&
     pods.every(({ spec }) => spec.containers[0]?.image === image) &&
     running.length === REPLICAS &&
-    pods.every(({ metadata }) => running.includes(metadata.uid)) &&
-    updatedReplicas === REPLICAS &&
-    availableReplicas === REPLICAS
+    pods.every(({ metadata }) => running.includes(metadata.uid))
   );
 }
 

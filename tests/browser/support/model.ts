@@ -1,0 +1,4 @@
+/** What tests ask the model in Node, to compare the page with it. They get it from `inNode()`. */
+export { historyOf } from '../../../src/player/history';
+export { readDocument } from '../../../src/scenario/read';
+export { parseScenario } from '../../../src/scenario/yaml';
