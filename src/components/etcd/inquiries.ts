@@ -108,13 +108,14 @@ function etcdAnswer(moment: Moment, ask: EtcdAsk): EtcdView | null {
 const DRAWN = 16;
 
 /** The axis of revisions of whoever leads, with the watches along it; null = there is no store. */
-function revisionsAt(moment: Moment): RevisionsView | null {
-  const view = etcdAnswer(moment, { member: null, revision: null });
-  const store = view?.stores.find(({ name }) => name === view.member);
-  if (view === null || store === undefined) return null;
-  const { newest, watches } = view;
-  const writes = view.writes.slice(-DRAWN);
-  const { history, step } = moment;
+function revisionsAt({ history, world, step }: Moment): RevisionsView | null {
+  const members = membersSeen(world);
+  const shown = firstToShow(members);
+  if (shown === undefined) return null;
+  const newest = newestRevision(members);
+  const store = viewStore(shown, newest);
+  const watches = viewWatches(world, members, pastOf(history, step));
+  const writes = viewWrites(shown.store).slice(-DRAWN);
   const events = writes.map(({ revision }) =>
     lastNoted(history, step, 'stored', store.name, ({ data }) => data.revision === revision),
   );
