@@ -6,9 +6,9 @@ import type { StatusCause } from '../../../kube/types';
 export type Causes = readonly StatusCause[];
 export const FINE: Causes = [];
 
-/** A cause where something is the case. */
-export function when(isSo: boolean, cause: StatusCause): Causes {
-  return isSo ? [cause] : FINE;
+/** Causes where something is the case. */
+export function when(isSo: unknown, ...causes: Causes): Causes {
+  return isSo ? causes : FINE;
 }
 
 /** What a rule says of each item of a list, at `field[0]` and so on. */

@@ -101,7 +101,6 @@ function strategyCauses({ type, rollingUpdate }: Strategy): Causes {
       ? [invalidValue(missing, maxUnavailable, 'may not be 0 when `maxSurge` is 0')]
       : FINE),
     ...notMoreThanAll(missing, maxUnavailable),
-    ...notMoreThanAll(more, maxSurge),
   ];
 }
 

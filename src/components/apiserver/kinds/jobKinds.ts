@@ -21,7 +21,8 @@ import { hasOtherSpec, typedKind, withEmptyStatus, withField } from './kind';
 import { dnsLabel, domainPathCauses, judged, qualifiedName } from './metadataRules';
 import { labelSelectorCauses } from './placementRules';
 import { completed, templateDefaults } from './podDefaults';
-import { specWarnings, templateCauses } from './podRules';
+import { templateCauses } from './podRules';
+import { nameWarnings, podWarnings } from './podWarnings';
 import { mismatchCauses, withTemplateLabels, workloadWarnings } from './workloadRules';
 
 /** Work that ends (pkg/apis/batch, v1/defaults.go and validation; pkg/registry/batch). */
@@ -454,10 +455,13 @@ export const cronJobKind = typedKind<CronJob>({
     }),
   created: withEmptyStatus,
   renewed: hasOtherSpec,
-  warned: ({ metadata, spec }, before) =>
-    metadata.generation === before?.metadata.generation
+  warned: (cron, before) =>
+    cron.metadata.generation === before?.metadata.generation
       ? []
-      : specWarnings(spec.jobTemplate.spec.template.spec, `${JOB}.template.spec`),
+      : [
+          ...(before ? [] : nameWarnings(cron)),
+          ...podWarnings(cron.spec.jobTemplate.spec.template, `${JOB}.template.`),
+        ],
   refused: ({ metadata: { name }, spec }) => {
     const job = spec.jobTemplate.spec;
     return [

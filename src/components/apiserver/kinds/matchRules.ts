@@ -1,5 +1,5 @@
 import type { Condition, KubeObject, LabelSelector } from '../../../kube/types';
-import { type Causes, duplicate, FINE, invalidValue, oneOf, required } from './causes';
+import { type Causes, duplicate, each, invalidValue, oneOf, required, when } from './causes';
 import { judged, pathSegment, subdomain } from './metadataRules';
 import { labelSelectorCauses } from './placementRules';
 
@@ -87,17 +87,13 @@ export interface ApiService extends KubeObject {
   readonly status?: { readonly conditions?: readonly Condition[] };
 }
 
-export function when(isWrong: unknown, ...causes: Causes): Causes {
-  return isWrong ? causes : FINE;
-}
-
 /** The causes of each item of a list, which also learns of those before it. */
-export function each<T>(
+export function inTurn<T>(
   field: string,
   list: readonly T[] | undefined,
-  causes: (one: T, at: string, earlier: readonly T[]) => Causes,
+  rule: (one: T, at: string, earlier: readonly T[]) => Causes,
 ): Causes {
-  return list?.flatMap((one, i) => causes(one, `${field}[${i}]`, list.slice(0, i))) ?? FINE;
+  return each(list, field, (one, at, i) => rule(one, at, list?.slice(0, i) ?? []));
 }
 
 function starred(field: string, list: readonly string[] | undefined, what: string): Causes {
@@ -109,17 +105,17 @@ function starred(field: string, list: readonly string[] | undefined, what: strin
 /** pkg/apis/admissionregistration/validation. */
 export function ruleCauses(rule: Rule, field: string): Causes {
   return [
-    ...each(`${field}.resourceNames`, rule.resourceNames, (name, at, earlier) => [
+    ...inTurn(`${field}.resourceNames`, rule.resourceNames, (name, at, earlier) => [
       ...judged(at, name, pathSegment),
       ...when(earlier.includes(name), duplicate(at, name)),
     ]),
     ...starred(`${field}.operations`, rule.operations, 'operations'),
-    ...each(`${field}.operations`, rule.operations, (one, at) =>
+    ...inTurn(`${field}.operations`, rule.operations, (one, at) =>
       oneOf(at, one, ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']),
     ),
     ...starred(`${field}.apiGroups`, rule.apiGroups, 'API groups'),
     ...starred(`${field}.apiVersions`, rule.apiVersions, 'API versions'),
-    ...each(`${field}.apiVersions`, rule.apiVersions, (one, at) => when(!one, required(at))),
+    ...inTurn(`${field}.apiVersions`, rule.apiVersions, (one, at) => when(!one, required(at))),
     ...resourceCauses(`${field}.resources`, rule.resources ?? []),
     ...oneOf(`${field}.scope`, rule.scope, ['*', 'Cluster', 'Namespaced']),
   ];
@@ -130,7 +126,7 @@ function resourceCauses(field: string, all: readonly string[]): Causes {
     `if '${star}' is present, must not specify ${what}`;
   return [
     ...when(all.length === 0, required(field)),
-    ...each(field, all, (one, at, earlier) => {
+    ...inTurn(field, all, (one, at, earlier) => {
       if (!one) return [required(at)];
       const [resource, sub] = one.split('/');
       return (sub === undefined ? [] : [`${resource}/*`, `*/${sub}`])

@@ -58,6 +58,11 @@ export function completed<T>(given: T, defaults: unknown): T {
   return replaced(object, fields) as T;
 }
 
+/** For `completed`: defaults of an object that is not made where there is none. */
+function ifThere(defaults: Fields) {
+  return (given: object) => completed(given, defaults);
+}
+
 const POD = {
   restartPolicy: 'Always',
   terminationGracePeriodSeconds: 30,
@@ -68,15 +73,14 @@ const POD = {
 
 /** Of a pod and of every template of pods. */
 export function specDefaults(spec: PodSpec): PodSpec {
-  const container = (one: Container) => containerDefaults(one, spec.hostNetwork === true);
   const whole = filled(spec, POD);
   // The older name of the field still counts, and both are written.
   const account = spec.serviceAccountName || spec.serviceAccount || undefined;
   return replaced(whole, {
     serviceAccountName: account,
     serviceAccount: account,
-    containers: mapped(whole.containers, container),
-    initContainers: mapped(whole.initContainers, container),
+    containers: mapped(whole.containers, containerDefaults),
+    initContainers: mapped(whole.initContainers, containerDefaults),
     volumes: mapped(whole.volumes, volumeDefaults),
   } as Partial<PodSpec>);
 }
@@ -84,9 +88,11 @@ export function specDefaults(spec: PodSpec): PodSpec {
 /** Only of pods themselves. */
 export function podDefaults(spec: PodSpec): PodSpec {
   const whole = filled(specDefaults(spec), { enableServiceLinks: true });
+  const container = (one: Container) =>
+    requestDefaults(spec.hostNetwork ? completed(one, ON_HOST) : one);
   return replaced(whole, {
-    containers: mapped(whole.containers, requestDefaults),
-    initContainers: mapped(whole.initContainers, requestDefaults),
+    containers: mapped(whole.containers, container),
+    initContainers: mapped(whole.initContainers, container),
   } as Partial<PodSpec>);
 }
 
@@ -97,9 +103,10 @@ export function templateDefaults(template: PodTemplate): PodTemplate {
   });
 }
 
+const ON_HOST = { ports: [(port: Fields) => filled(port, { hostPort: port.containerPort })] };
 const PORT = { protocol: 'TCP' };
 
-function containerDefaults(container: Container, onHost: boolean): Container {
+function containerDefaults(container: Container): Container {
   const whole = filled(container, {
     resources: {},
     terminationMessagePath: '/dev/termination-log',
@@ -107,33 +114,28 @@ function containerDefaults(container: Container, onHost: boolean): Container {
     imagePullPolicy: pullPolicyOf(container.image ?? ''),
   });
   return replaced(whole, {
-    ports: mapped(whole.ports, (port) =>
-      filled(port, onHost ? { ...PORT, hostPort: port.containerPort } : PORT),
-    ),
-    env: mapped(whole.env, envDefaults),
+    ports: mapped(whole.ports, (port) => filled(port, PORT)),
+    env: completed(whole.env, VARIABLES),
+    lifecycle: completed(whole.lifecycle, HOOKS),
     livenessProbe: probeDefaults(whole.livenessProbe),
     readinessProbe: probeDefaults(whole.readinessProbe),
     startupProbe: probeDefaults(whole.startupProbe),
   } as Partial<Container>);
 }
 
-type EnvVar = NonNullable<Container['env']>[number];
+const REFERENCES = {
+  fieldRef: ifThere({ apiVersion: 'v1' }),
+  resourceFieldRef: ifThere({ divisor: '0' }),
+};
+const VARIABLES = [{ valueFrom: ifThere(REFERENCES) }];
 
-/** A field of the pod is one of its v1 form (SetDefaults_ObjectFieldSelector). */
-function envDefaults(variable: EnvVar): EnvVar {
-  const { valueFrom } = variable;
-  if (valueFrom?.fieldRef === undefined) return variable;
-  const fieldRef = filled(valueFrom.fieldRef, { apiVersion: 'v1' });
-  return replaced(variable, { valueFrom: replaced(valueFrom, { fieldRef }) });
-}
-
-/** `latest`, also by not saying so, may mean something else tomorrow; a digest never does. */
+/** `latest`, also by not saying so, may mean something else tomorrow; a digest alone never does. */
 function pullPolicyOf(image: string): string {
   const [name = '', digest] = image.split('@');
   // What cannot be read as a name has no tag.
-  if (digest !== undefined || /\s|^[^:.]*[A-Z]/.test(name)) return 'IfNotPresent';
+  if (/\s|^[^:.]*[A-Z]/.test(name)) return 'IfNotPresent';
   const last = name.slice(name.lastIndexOf('/') + 1);
-  const tag = last.includes(':') ? last.slice(last.indexOf(':') + 1) : 'latest';
+  const tag = last.includes(':') ? last.slice(last.indexOf(':') + 1) : (digest ?? 'latest');
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
 }
 
@@ -148,6 +150,8 @@ function probeDefaults(probe: Asking | undefined): Probe | undefined {
   return filled(asks, PROBE);
 }
 const HTTP = { path: '/', scheme: 'HTTP' };
+const HOOK = ifThere({ httpGet: ifThere(HTTP) });
+const HOOKS = ifThere({ postStart: HOOK, preStop: HOOK });
 
 /** What is limited and not requested is requested up to its limit. */
 function requestDefaults(container: Container): Container {
@@ -162,20 +166,34 @@ function requestDefaults(container: Container): Container {
 type Volume = NonNullable<PodSpec['volumes']>[number];
 /** rw-r--r--, in decimal as JSON has it. */
 const MODE = { defaultMode: 420 };
-const MOUNTED_FILES = ['configMap', 'secret', 'projected'] as const;
+const SOURCES: Fields = {
+  configMap: MODE,
+  secret: MODE,
+  downwardAPI: { ...MODE, items: [REFERENCES] },
+  projected: {
+    ...MODE,
+    sources: [
+      {
+        downwardAPI: ifThere({ items: [REFERENCES] }),
+        serviceAccountToken: ifThere({ expirationSeconds: 3600 }),
+      },
+    ],
+  },
+  hostPath: { type: '' },
+  ephemeral: { volumeClaimTemplate: ifThere({ metadata: {}, spec: { volumeMode: 'Filesystem' } }) },
+  iscsi: { iscsiInterface: 'default' },
+  rbd: { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' },
+  azureDisk: { cachingMode: 'ReadWrite', fsType: 'ext4', readOnly: false, kind: 'Shared' },
+  scaleIO: { storageMode: 'ThinProvisioned', fsType: 'xfs' },
+};
+
+/** Of a pod's volume, or of a PersistentVolume's specification. */
+export function sourceDefaults<T extends object>(volume: T): T {
+  const source = Object.keys(volume).find((name) => name in SOURCES);
+  return source ? completed(volume, { [source]: SOURCES[source] }) : volume;
+}
 
 /** A volume without a source is an empty folder. */
 function volumeDefaults(volume: Volume): Volume {
-  if (Object.keys(volume).length === 1) return { ...volume, emptyDir: {} };
-  if (volume.hostPath) return completed(volume, { hostPath: { type: '' } });
-  if (volume.downwardAPI)
-    return completed(volume, {
-      downwardAPI: {
-        ...MODE,
-        items: [{ fieldRef: (given: object) => filled(given, { apiVersion: 'v1' }) }],
-      },
-    });
-  const source = MOUNTED_FILES.find((name) => volume[name] !== undefined);
-  if (source === undefined) return volume;
-  return replaced(volume, { [source]: filled(volume[source] as object, MODE) });
+  return Object.keys(volume).length === 1 ? { ...volume, emptyDir: {} } : sourceDefaults(volume);
 }

@@ -13,7 +13,8 @@ import { type Causes, FINE, forbiddenField, invalidValue } from './causes';
 import { hasOtherSpec, kind, withField, withStatusOf } from './kind';
 import { podColumns } from './podColumns';
 import { podDefaults } from './podDefaults';
-import { specCauses, specWarnings } from './podRules';
+import { specCauses } from './podRules';
+import { nameWarnings, podWarnings } from './podWarnings';
 
 export const podKind = kind({
   apiVersion: 'v1',
@@ -52,7 +53,10 @@ export const podKind = kind({
     const { spec: old } = before as Pod;
     return isSameJson(spec, old) ? FINE : [...specCauses(spec, 'spec'), ...changeCauses(spec, old)];
   },
-  warned: (object, before) => (before === null ? specWarnings((object as Pod).spec, 'spec') : []),
+  warned: (object, before) =>
+    before === null
+      ? [...nameWarnings(object, "the Pod's hostname"), ...podWarnings(object as Pod, '')]
+      : [],
   trigger: 'spec.nodeName',
   fields: (object) => {
     const { spec, status } = object as Pod;

@@ -9,7 +9,7 @@ import type {
   Taint,
   Toleration,
 } from '../../../kube/types';
-import { portName } from './addressRules';
+import { ipAddress, portName } from './addressRules';
 import {
   atLeastZero,
   type Causes,
@@ -21,6 +21,7 @@ import {
   oneOf,
   required,
   unsupported,
+  when,
 } from './causes';
 import {
   annotationCauses,
@@ -33,27 +34,54 @@ import {
   subdomain,
 } from './metadataRules';
 import { affinityCauses, spreadCauses } from './placementRules';
-import { envFromCauses, type Sources, sourceCauses, valueFromCauses } from './sourceRules';
+import {
+  envFromCauses,
+  relative,
+  type Sources,
+  sourceCauses,
+  valueFromCauses,
+} from './sourceRules';
 import { claimCauses } from './storageKinds';
 
 /** What is wrong with a pod's specification, in the order of pkg/apis/core/validation/validation.go, ValidatePodSpec. */
 export function specCauses(spec: PodSpec, field: string): Causes {
   const at = (name: string) => `${field}.${name}`;
-  const { containers = [], initContainers = [], activeDeadlineSeconds } = spec;
-  const { dnsPolicy, dnsConfig, topologySpreadConstraints = [] } = spec as PodSpec & Checked;
-  const volumes = new Set(volumesOf(spec).map(({ name }) => name));
+  const { containers = [], activeDeadlineSeconds } = spec;
+  const {
+    dnsPolicy,
+    dnsConfig,
+    hostAliases,
+    topologySpreadConstraints = [],
+  } = spec as PodSpec & Checked;
+  const faults = volumeCauses(volumesOf(spec), at('volumes'));
+  // A volume with a fault is not there for those who mount it.
+  const volumes = new Set(
+    volumesOf(spec).flatMap(({ name }, i) => (faults[i]?.length ? [] : name)),
+  );
   return [
-    ...volumeCauses(volumesOf(spec), at('volumes')),
+    ...faults.flat(),
     ...(containers.length === 0 ? [required(at('containers'))] : FINE),
-    ...containerListCauses(containers, at('containers'), volumes),
-    ...containerListCauses(initContainers, at('initContainers'), volumes),
+    ...containerListCauses(spec, 'containers', field, volumes),
+    ...hostPortCauses(spec, at('containers')),
+    ...containerListCauses(spec, 'initContainers', field, volumes),
     ...oneOf(at('restartPolicy'), spec.restartPolicy, ['Always', 'OnFailure', 'Never']),
     ...oneOf(at('dnsPolicy'), dnsPolicy, DNS_POLICIES),
     ...labelCauses(at('nodeSelector'), spec.nodeSelector),
+    ...securityCauses(spec, field),
     ...affinityCauses(spec.affinity, at('affinity')),
     ...(dnsPolicy === 'None' && dnsConfig === undefined
       ? [required(at('dnsConfig'), 'must provide `dnsConfig` when `dnsPolicy` is None')]
       : FINE),
+    ...when(
+      dnsPolicy === 'None' && dnsConfig && !dnsConfig.nameservers,
+      required(
+        at('dnsConfig.nameservers'),
+        'must provide at least one DNS nameserver when `dnsPolicy` is None',
+      ),
+    ),
+    ...each(dnsConfig?.nameservers, at('dnsConfig.nameservers'), (one, at) =>
+      judged(at, one, ipAddress),
+    ),
     ...topologySpreadConstraints.flatMap((one, i) =>
       spreadCauses(
         one,
@@ -62,6 +90,7 @@ export function specCauses(spec: PodSpec, field: string): Causes {
       ),
     ),
     ...optional(at('serviceAccountName'), spec.serviceAccountName, subdomain),
+    ...optional(at('nodeName'), spec.nodeName, subdomain),
     ...(activeDeadlineSeconds === undefined || within(activeDeadlineSeconds, MOST_SECONDS)
       ? FINE
       : [invalidValue(at('activeDeadlineSeconds'), activeDeadlineSeconds, between(MOST_SECONDS))]),
@@ -70,6 +99,11 @@ export function specCauses(spec: PodSpec, field: string): Causes {
     ...(spec.tolerations ?? []).flatMap((one, i) =>
       tolerationCauses(one, `${at('tolerations')}[${i}]`),
     ),
+    ...each(hostAliases, at('hostAliases'), ({ ip, hostnames }, at) => [
+      ...judged(`${at}.ip`, ip, ipAddress),
+      ...each(hostnames, `${at}.hostnames`, (one, at) => judged(at, one, subdomain)),
+    ]),
+    ...optional(at('priorityClassName'), spec.priorityClassName, subdomain),
   ];
 }
 
@@ -78,7 +112,8 @@ interface Checked {
   readonly hostname?: string;
   readonly subdomain?: string;
   readonly dnsPolicy?: string;
-  readonly dnsConfig?: object;
+  readonly dnsConfig?: { readonly nameservers?: readonly string[] };
+  readonly hostAliases?: readonly { readonly ip: string; readonly hostnames?: readonly string[] }[];
 }
 
 /** Of a template that stands in a workload. */
@@ -88,52 +123,6 @@ export function templateCauses({ metadata, spec }: PodTemplate, field: string): 
     ...annotationCauses(`${field}.annotations`, metadata?.annotations),
     ...specCauses(spec, `${field}.spec`),
   ];
-}
-
-/** What is allowed and hardly meant (pkg/api/pod/warnings.go). */
-export function specWarnings(spec: PodSpec, field: string): string[] {
-  const said = (spec.topologySpreadConstraints ?? []).flatMap(({ labelSelector }, i) =>
-    labelSelector
-      ? []
-      : `${field}.topologySpreadConstraints[${i}].labelSelector: a null labelSelector results in matching no pod`,
-  );
-  for (const list of ['initContainers', 'containers'] as const)
-    spec[list]?.forEach(({ resources }, i) => {
-      for (const name of ['memory', 'ephemeral-storage'])
-        for (const where of ['limits', 'requests'] as const) {
-          const amount = resources?.[where]?.[name];
-          if (amount !== undefined && (nanosOf(amount) ?? 0n) % 1_000_000_000n !== 0n)
-            said.push(
-              `${field}.${list}[${i}].resources.${where}[${name}]: fractional byte value "${amount}" is invalid, must be an integer`,
-            );
-        }
-    });
-  return [...labelWarnings(spec, field), ...said];
-}
-
-/** pkg/api/node/util.go, deprecatedNodeLabels. */
-const OLD_LABELS = new Map([
-  ['beta.kubernetes.io/arch', 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
-  ['beta.kubernetes.io/os', 'deprecated since v1.14; use "kubernetes.io/os" instead'],
-  [
-    'failure-domain.beta.kubernetes.io/region',
-    'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
-  ],
-  [
-    'failure-domain.beta.kubernetes.io/zone',
-    'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
-  ],
-  [
-    'beta.kubernetes.io/instance-type',
-    'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
-  ],
-  ['node-role.kubernetes.io/master', 'use "node-role.kubernetes.io/control-plane" instead'],
-]);
-
-function labelWarnings({ nodeSelector = {} }: PodSpec, field: string): string[] {
-  return Object.keys(nodeSelector)
-    .filter((key) => OLD_LABELS.has(key))
-    .map((key) => `${field}.nodeSelector[${key}]: ${OLD_LABELS.get(key)}`);
 }
 
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
@@ -164,14 +153,30 @@ function volumesOf({ volumes = [] }: PodSpec): readonly Volume[] {
   return volumes as unknown as readonly Volume[]; // decoding has seen to the name
 }
 
-function volumeCauses(volumes: readonly Volume[], field: string): Causes {
-  return volumes.flatMap((volume, i) => {
+/** The usual sources, from the last that the server looks at to the first. */
+const LOOKED_AT = [
+  'projected',
+  'configMap',
+  'downwardAPI',
+  'persistentVolumeClaim',
+  'nfs',
+  'secret',
+  'hostPath',
+  'emptyDir',
+];
+
+function volumeCauses(volumes: readonly Volume[], field: string): Causes[] {
+  return volumes.map((volume, i) => {
     const at = `${field}[${i}]`;
     const { name } = volume;
     if (name === '') return [required(`${at}.name`)];
-    const sources = Object.keys(volume).length - 1;
+    const [, ...more] = Object.keys(volume)
+      .filter((key) => key !== 'name')
+      .sort((a, b) => LOOKED_AT.indexOf(b) - LOOKED_AT.indexOf(a));
     return [
-      ...(sources > 1 ? [forbiddenField(at, 'may not specify more than 1 volume type')] : FINE),
+      ...more.map((key) =>
+        forbiddenField(`${at}.${key}`, 'may not specify more than 1 volume type'),
+      ),
       ...sourceCauses(volume, at),
       ...claimedCauses(volume, at),
       ...judged(`${at}.name`, name, dnsLabel),
@@ -204,21 +209,88 @@ function twice<T>(
   return isNew ? FINE : [duplicate(field, key)];
 }
 
+const WHILE_RUNNING = ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const;
+
 function containerListCauses(
-  containers: readonly Container[],
+  spec: PodSpec,
+  list: 'containers' | 'initContainers',
   field: string,
   volumes: ReadonlySet<string>,
 ): Causes {
-  return containers.flatMap((container, i) => {
-    const at = `${field}[${i}]`;
-    return [
-      ...containerCauses(container, at, volumes),
-      ...twice(containers, i, ({ name }) => name, `${at}.name`),
-      ...probeCauses(container.livenessProbe, `${at}.livenessProbe`, true),
-      ...probeCauses(container.readinessProbe, `${at}.readinessProbe`, false),
-      ...probeCauses(container.startupProbe, `${at}.startupProbe`, true),
-    ];
-  });
+  const isInit = list === 'initContainers';
+  const all = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
+  return each(spec[list], `${field}.${list}`, (container, at, i) => [
+    ...containerCauses(container, at, volumes),
+    ...twice(all, isInit ? spec.containers.length + i : i, ({ name }) => name, `${at}.name`),
+    ...WHILE_RUNNING.flatMap((name) => {
+      if (!container[name]) return FINE;
+      if (isInit && container.restartPolicy !== 'Always')
+        return forbiddenField(
+          `${at}.${name}`,
+          'may not be set for init containers without restartPolicy=Always',
+        );
+      return name === 'lifecycle'
+        ? Object.entries(container[name]).flatMap(([hook, one]) =>
+            typeof one === 'object'
+              ? handlerCauses(one, `${at}.${name}.${hook}`, spec.terminationGracePeriodSeconds)
+              : FINE,
+          )
+        : probeCauses(container[name], `${at}.${name}`, name !== 'readinessProbe');
+    }),
+  ]);
+}
+
+function hostPortCauses({ containers, hostNetwork }: PodSpec, field: string): Causes {
+  const taken: string[] = [];
+  return each(containers, field, ({ ports }, at) =>
+    each(ports, `${at}.ports`, ({ hostPort, containerPort, protocol, hostIP = '' }, at) => {
+      if (!hostPort) return FINE;
+      const key = `${protocol}/${hostIP}/${hostPort}`;
+      const isTaken = taken.includes(key);
+      taken.push(key);
+      return [
+        ...when(isTaken, duplicate(`${at}.hostPort`, key)),
+        ...when(
+          hostNetwork && hostPort !== containerPort,
+          invalidValue(
+            `${at}.hostPort`,
+            hostPort,
+            'must match `containerPort` when `hostNetwork` is true',
+          ),
+        ),
+      ];
+    }),
+  );
+}
+
+interface Security extends Partial<Record<'fsGroup' | 'runAsUser' | 'runAsGroup', number>> {
+  readonly seccompProfile?: { readonly type: string; readonly localhostProfile?: string };
+}
+
+/** Of a pod or a container. */
+function securityCauses(owner: object, field: string): Causes {
+  const { securityContext: given = {} } = owner as { securityContext?: Security };
+  const [at, profile] = [`${field}.securityContext`, given.seccompProfile];
+  return [
+    ...(['fsGroup', 'runAsUser', 'runAsGroup'] as const).flatMap((name) => {
+      const id = given[name];
+      return id && !within(id, 2 ** 31 - 1)
+        ? invalidValue(`${at}.${name}`, id, 'must be between 0 and 2147483647, inclusive')
+        : FINE;
+    }),
+    ...oneOf(`${at}.seccompProfile.type`, profile?.type, [
+      'Localhost',
+      'RuntimeDefault',
+      'Unconfined',
+    ]),
+    ...when(
+      profile?.type === 'Localhost' && profile.localhostProfile === undefined,
+      required(
+        `${at}.seccompProfile.localhostProfile`,
+        'must be set when seccomp type is Localhost',
+      ),
+    ),
+  ];
 }
 
 const SPACE = 'must not have leading or trailing whitespace';
@@ -233,7 +305,14 @@ function containerCauses(
   return [
     ...(name === '' ? [required(`${field}.name`)] : judged(`${field}.name`, name, dnsLabel)),
     ...(image === '' ? [required(`${field}.image`)] : FINE),
-    ...(image !== image.trim() ? [invalidValue(`${field}.image`, image, SPACE)] : FINE),
+    // Of a template it is taken, and its pods are refused.
+    ...(image !== image.trim() && !field.includes('template')
+      ? [invalidValue(`${field}.image`, image, SPACE)]
+      : FINE),
+    ...oneOf(`${field}.terminationMessagePolicy`, Object(container).terminationMessagePolicy, [
+      'File',
+      'FallbackToLogsOnError',
+    ]),
     ...ports.flatMap((port, i) => [
       ...twice(ports, i, ({ name }) => name, `${field}.ports[${i}].name`),
       ...containerPortCauses(port, `${field}.ports[${i}]`),
@@ -254,12 +333,21 @@ function containerCauses(
               'must be unique',
             ),
           ]),
+      ...optional(`${field}.volumeMounts.subPath`, (mount as Mount).subPath, relative),
+      ...when(
+        (mount as Mount).mountPropagation === 'Bidirectional' && !isPrivileged(container),
+        forbiddenField(
+          `${field}.volumeMounts.mountPropagation`,
+          'Bidirectional mount propagation is available only to privileged containers',
+        ),
+      ),
     ]),
     ...oneOf(`${field}.imagePullPolicy`, imagePullPolicy, ['Always', 'IfNotPresent', 'Never']),
     ...resourceCauses(resources, `${field}.resources`),
     ...(isPrivileged(container)
       ? [forbiddenField(`${field}.securityContext.privileged`, BY_POLICY)]
       : FINE),
+    ...securityCauses(container, field),
   ];
 }
 
@@ -290,7 +378,7 @@ function containerPortCauses(port: NonNullable<Container['ports']>[number], fiel
 /** Since 1.32 everything that can be printed, but for the sign between name and value. */
 const VARIABLE = /^[ -<>-~]+$/;
 const NOT_VARIABLE =
-  "a valid environment variable name must consist only of printable ASCII characters other than '=' (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '^[ -<>-~]+$')";
+  "a valid environment variable name must consist only of printable ASCII characters other than '='";
 
 function variableCauses(name: string, field: string): Causes {
   if (name === '') return [required(field)];
@@ -300,6 +388,8 @@ function variableCauses(name: string, field: string): Causes {
 interface Mount {
   readonly name: string;
   readonly mountPath: string;
+  readonly subPath?: string;
+  readonly mountPropagation?: string;
 }
 
 function mountCauses(
@@ -392,19 +482,36 @@ function limitCauses(
     : FINE;
 }
 
-const HANDLERS = ['exec', 'grpc', 'httpGet', 'tcpSocket'];
+const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'];
 
-function probeCauses(probe: Probe | undefined, field: string, endsContainer: boolean): Causes {
-  if (probe === undefined) return FINE;
+/** Of a probe or a hook; `grace` = the seconds that its pod has to end. */
+function handlerCauses(handler: object, field: string, grace = 0): Causes {
+  const [name, ...more] = HANDLERS.filter((one) => one in handler);
+  if (!name) return [required(field, 'must specify a handler type')];
+  const { command, port, scheme, seconds } = Object(handler)[name];
+  const at = `${field}.${name}`;
+  return [
+    ...when(name === 'exec' && !command, required(`${at}.command`)),
+    ...portCauses(port, `${at}.port`),
+    ...oneOf(`${at}.scheme`, scheme, ['HTTP', 'HTTPS']),
+    ...when(
+      seconds < 0 || seconds > grace,
+      invalidValue(
+        at,
+        seconds,
+        `must be non-negative and less than terminationGracePeriodSeconds (${grace})`,
+      ),
+    ),
+    ...more.map((one) =>
+      forbiddenField(`${field}.${one}`, 'may not specify more than 1 handler type'),
+    ),
+  ];
+}
+
+function probeCauses(probe: Probe, field: string, endsContainer: boolean): Causes {
   const { successThreshold } = probe;
   return [
-    ...(HANDLERS.some((name) => name in probe)
-      ? FINE
-      : [required(field, 'must specify a handler type')]),
-    ...(['httpGet', 'tcpSocket', 'grpc'] as const).flatMap((name) =>
-      portCauses(probe[name]?.port, `${field}.${name}.port`),
-    ),
-    ...oneOf(`${field}.httpGet.scheme`, probe.httpGet?.scheme, ['HTTP', 'HTTPS']),
+    ...handlerCauses(probe, field),
     ...atLeastZero(`${field}.initialDelaySeconds`, probe.initialDelaySeconds),
     ...atLeastZero(`${field}.timeoutSeconds`, probe.timeoutSeconds),
     ...atLeastZero(`${field}.periodSeconds`, probe.periodSeconds),

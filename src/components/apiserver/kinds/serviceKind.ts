@@ -1,25 +1,35 @@
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, Service } from '../../../kube/types';
+import { ipAddress, network } from './addressRules';
 import {
   type Causes,
   duplicate,
+  each,
   FINE,
   forbiddenField,
   invalidValue,
   oneOf,
   required,
+  when,
 } from './causes';
 import { AGE, column, labelsText, NAME, NONE, wide } from './columns';
 import type { AddressRange } from './kind';
 import { kind, withField } from './kind';
-import { judged, labelCauses, serviceName, subdomain } from './metadataRules';
-import { filled, mapped, replaced } from './podDefaults';
+import { dnsLabel, judged, labelCauses, optional, serviceName, subdomain } from './metadataRules';
+import { completed, filled, mapped, replaced } from './podDefaults';
 import { portCauses } from './podRules';
 
 /** With those fields that the server fills in. */
 type Spec = Service['spec'] & {
   readonly clusterIPs?: readonly string[];
   readonly sessionAffinity?: string;
+  readonly sessionAffinityConfig?: object;
+  readonly externalTrafficPolicy?: string;
+  readonly internalTrafficPolicy?: string;
+  readonly healthCheckNodePort?: number;
+  readonly allocateLoadBalancerNodePorts?: boolean;
+  readonly loadBalancerSourceRanges?: readonly string[];
+  readonly ipFamilyPolicy?: string;
 };
 type Port = NonNullable<Spec['ports']>[number];
 
@@ -37,16 +47,23 @@ export const serviceKind = kind({
     const given = ((object as Service).spec ?? {}) as Spec;
     const whole = filled(given, { type: 'ClusterIP', sessionAffinity: 'None' });
     const { type } = whole;
-    const isOutside = type === 'NodePort' || type === 'LoadBalancer';
     const spec = filled(whole, {
       ...(type !== 'ExternalName' && { internalTrafficPolicy: 'Cluster' }),
-      ...(isOutside && { externalTrafficPolicy: 'Cluster' }),
+      ...(isOutside(whole) && { externalTrafficPolicy: 'Cluster' }),
       ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
     });
     const ports = mapped(spec.ports, (port: Port) =>
-      filled(port, { protocol: 'TCP', targetPort: port.port }),
+      replaced(filled(port, { protocol: 'TCP' }), { targetPort: port.targetPort || port.port }),
     );
-    return withField(object, 'spec', replaced(spec, { ports } as Partial<Spec>));
+    const sessionAffinityConfig =
+      spec.sessionAffinity === 'ClientIP'
+        ? completed(spec.sessionAffinityConfig, { clientIP: { timeoutSeconds: 10_800 } })
+        : undefined;
+    return withField(
+      object,
+      'spec',
+      replaced(spec, { ports, sessionAffinityConfig } as Partial<Spec>),
+    );
   },
   created: (object) => withField(object, 'status', { loadBalancer: {} }),
   // What was given to it stays with it, also when a manifest does not know it (core/service/storage, patchAllocatedValues).
@@ -72,7 +89,15 @@ export const serviceKind = kind({
     return withField(
       kept,
       'spec',
-      replaced(spec, { clusterIP, clusterIPs, ports } as Partial<Spec>),
+      replaced(spec, {
+        clusterIP,
+        clusterIPs,
+        ports,
+        ipFamilyPolicy: spec.ipFamilyPolicy ?? old.ipFamilyPolicy,
+        healthCheckNodePort: isChecked(spec)
+          ? (spec.healthCheckNodePort ?? old.healthCheckNodePort)
+          : undefined,
+      } as Partial<Spec>),
     );
   },
   refused: (object, before) => {
@@ -96,14 +121,23 @@ function specOf(object: KubeObject): Spec {
   return (object as Service).spec; // defaulted before
 }
 
+function isOutside({ type, externalIPs }: Spec): boolean {
+  return type === 'NodePort' || type === 'LoadBalancer' || (type === 'ClusterIP' && !!externalIPs);
+}
+
+/** Its balancer asks each node, at a port of its own, whether it has pods. */
+function isChecked({ type, externalTrafficPolicy }: Spec): boolean {
+  return type === 'LoadBalancer' && externalTrafficPolicy === 'Local';
+}
+
 /** What only its former type needed goes, unless the same change sets it (core/service/strategy.go, dropTypeDependentFields). */
 function withoutLeftovers(spec: Spec, old: Spec): Spec {
   const { type, ports } = spec;
-  if (type === old.type) return spec;
+  if (type === old.type && isOutside(spec) === isOutside(old)) return spec;
   const isInside = type === 'ClusterIP' || type === 'ExternalName';
   const needless = [
     'allocateLoadBalancerNodePorts',
-    ...(isInside ? ['externalTrafficPolicy'] : []),
+    ...(isOutside(spec) ? [] : ['externalTrafficPolicy', 'healthCheckNodePort']),
     ...(type === 'ExternalName'
       ? ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'internalTrafficPolicy']
       : []),
@@ -124,6 +158,18 @@ function specCauses(spec: Spec): Causes {
   const isNamed = type === 'ExternalName';
   return [
     ...(ports.length === 0 && clusterIP !== 'None' && !isNamed ? [required('spec.ports')] : FINE),
+    ...when(
+      clusterIP === 'None' && (type === 'NodePort' || type === 'LoadBalancer'),
+      invalidValue(
+        'spec.clusterIPs[0]',
+        clusterIP,
+        `may not be set to 'None' for ${type} services`,
+      ),
+    ),
+    ...when(
+      isNamed && clusterIP,
+      forbiddenField('spec.clusterIPs', 'may not be set for ExternalName services'),
+    ),
     ...(isNamed && externalName === '' ? [required('spec.externalName')] : FINE),
     ...(isNamed && externalName !== ''
       ? judged('spec.externalName', externalName.replace(/\.$/, ''), subdomain)
@@ -132,6 +178,12 @@ function specCauses(spec: Spec): Causes {
     ...labelCauses('spec.selector', selector),
     ...oneOf('spec.sessionAffinity', sessionAffinity, ['ClientIP', 'None']),
     ...addressCauses(clusterIP),
+    ...oneOf('spec.ipFamilyPolicy', spec.ipFamilyPolicy, [
+      'PreferDualStack',
+      'RequireDualStack',
+      'SingleStack',
+    ]),
+    ...each(spec.externalIPs, 'spec.externalIPs', (one, at) => judged(at, one, ipAddress)),
     ...oneOf('spec.type', type, TYPES),
     ...ports.flatMap(({ nodePort }, i) =>
       nodePort && type === 'ClusterIP'
@@ -143,6 +195,49 @@ function specCauses(spec: Spec): Causes {
           ]
         : FINE,
     ),
+    ...each(ports, 'spec.ports', ({ nodePort }, at, i) =>
+      when(nodePort && isRepeated(ports, i, 'nodePort'), duplicate(`${at}.nodePort`, nodePort)),
+    ),
+    ...each(ports, 'spec.ports', ({ port, protocol }, at, i) =>
+      when(
+        isRepeated(ports, i, 'port'),
+        duplicate(at, {
+          Name: '',
+          Protocol: protocol,
+          AppProtocol: null,
+          Port: port,
+          TargetPort: 0,
+          NodePort: 0,
+        }),
+      ),
+    ),
+    ...trafficCauses(spec),
+  ];
+}
+
+function isRepeated(ports: readonly Port[], i: number, key: 'port' | 'nodePort'): boolean {
+  return ports
+    .slice(0, i)
+    .some((one) => one[key] === ports[i]?.[key] && one.protocol === ports[i]?.protocol);
+}
+
+function trafficCauses(spec: Spec): Causes {
+  const { loadBalancerSourceRanges: ranges, externalTrafficPolicy: policy } = spec;
+  // The capital is the original's.
+  const [from, outer] = ['spec.LoadBalancerSourceRanges', 'spec.externalTrafficPolicy'];
+  return [
+    ...when(
+      ranges && spec.type !== 'LoadBalancer',
+      forbiddenField(from, "may only be used when `type` is 'LoadBalancer'"),
+    ),
+    ...each(ranges, from, (one, at) => judged(at, one.trim(), network)),
+    ...(isOutside(spec)
+      ? oneOf(outer, policy, ['Cluster', 'Local'])
+      : when(
+          policy,
+          invalidValue(outer, policy, 'may only be set for externally-accessible services'),
+        )),
+    ...oneOf('spec.internalTrafficPolicy', spec.internalTrafficPolicy, ['Cluster', 'Local']),
   ];
 }
 
@@ -152,6 +247,7 @@ function servicePortCauses(port: Port, position: number, all: readonly Port[]): 
   const isTaken = name !== '' && all.findIndex((one) => one.name === name) !== position;
   return [
     ...(name === '' && all.length > 1 ? [required(`${field}.name`)] : FINE),
+    ...optional(`${field}.name`, name, dnsLabel),
     ...(isTaken ? [duplicate(`${field}.name`, name)] : FINE),
     ...portCauses(port.port, `${field}.port`),
     ...oneOf(`${field}.protocol`, port.protocol, ['SCTP', 'TCP', 'UDP']),
@@ -210,6 +306,17 @@ function allocated(
 ): KubeObject | Causes | string {
   const spec = specOf(object);
   if (spec.type === 'ExternalName') return object;
+  // Without an address and without pods of its own, it may stand for any family.
+  const isFree = spec.clusterIP === 'None' && !spec.selector;
+  const { ipFamilyPolicy = isFree ? 'RequireDualStack' : 'SingleStack' } = spec;
+  if (ipFamilyPolicy === 'RequireDualStack' && !isFree)
+    return [
+      invalidValue(
+        'spec.ipFamilyPolicy',
+        ipFamilyPolicy,
+        'this cluster is not configured for dual-stack services',
+      ),
+    ];
   const rest = others.filter(({ metadata }) => metadata.uid !== object.metadata.uid).map(specOf);
   const address = addressFor(spec, new Set(rest.map(({ clusterIP }) => clusterIP)), draw, range);
   if (address === '') return 'failed to allocate a serviceIP: range is full';
@@ -221,27 +328,50 @@ function allocated(
     const why = `failed to allocate IP ${spec.clusterIP}: ${address === null ? 'provided IP is already allocated' : 'the provided network does not match the current range'}`;
     return [invalidValue('spec.clusterIPs', [spec.clusterIP], why)];
   }
-  const taken = new Set(rest.flatMap(({ ports = [] }) => ports.map(({ nodePort }) => nodePort)));
-  const ports: Port[] = [];
-  for (const [i, port] of (spec.ports ?? []).entries()) {
-    const { nodePort = 0 } = port;
-    const why = nodePort === 0 ? '' : portRefusal(nodePort, taken);
-    if (why !== '') return [invalidValue(`spec.ports[${i}].nodePort`, nodePort, why)];
-    const needsOne = nodePort === 0 && spec.type !== 'ClusterIP';
-    const chosen = needsOne ? freePort(taken, draw) : nodePort;
-    taken.add(chosen);
-    ports.push(chosen === 0 || chosen === nodePort ? port : { ...port, nodePort: chosen });
-  }
+  const opened = nodePortsFor(spec, rest, draw);
+  if ('length' in opened) return opened;
   const given = {
     clusterIP: address,
     clusterIPs: [address],
-    ipFamilies: ['IPv4'],
-    ipFamilyPolicy: 'SingleStack',
-    ...(ports.length > 0 && { ports }),
+    ipFamilies: isFree && ipFamilyPolicy !== 'SingleStack' ? ['IPv4', 'IPv6'] : ['IPv4'],
+    ipFamilyPolicy,
+    ...opened,
   };
   return isSameJson({ ...spec, ...given }, spec)
     ? object
     : withField(object, 'spec', { ...spec, ...given });
+}
+
+function nodePortsFor(
+  spec: Spec,
+  others: readonly Spec[],
+  draw: (below: number) => number,
+): Partial<Spec> | Causes {
+  const taken = new Set(
+    others.flatMap((one) => [
+      one.healthCheckNodePort,
+      ...(one.ports ?? []).map(({ nodePort }) => nodePort),
+    ]),
+  );
+  const draws = spec.type !== 'ClusterIP' && spec.allocateLoadBalancerNodePorts !== false;
+  const ports: Port[] = [];
+  for (const [i, port] of (spec.ports ?? []).entries()) {
+    // TCP and UDP of one port share their node port.
+    const twin = (all: readonly Port[] = []) =>
+      all.find((one) => one.port === port.port && one.nodePort)?.nodePort;
+    const asked = port.nodePort ?? twin(ports) ?? twin(spec.ports);
+    const why = asked && asked !== twin(ports) && portRefusal(asked, taken);
+    if (why) return [invalidValue(`spec.ports[${i}].nodePort`, asked, why)];
+    const nodePort = asked ?? (draws ? freePort(taken, draw) : undefined);
+    taken.add(nodePort);
+    ports.push(nodePort ? replaced(port, { nodePort }) : port);
+  }
+  return {
+    ...(ports.length > 0 && { ports }),
+    ...(isChecked(spec) && {
+      healthCheckNodePort: spec.healthCheckNodePort ?? freePort(taken, draw),
+    }),
+  };
 }
 
 /** null = it is somebody else's; '' = none is left. */

@@ -8,6 +8,7 @@ interface Files {
   readonly name?: string;
   readonly secretName?: string;
   readonly defaultMode?: number;
+  readonly sources?: readonly Sources[];
   readonly items?: readonly {
     readonly key?: string;
     readonly path: string;
@@ -21,6 +22,7 @@ interface FieldRef {
 }
 export interface Sources
   extends Readonly<Partial<Record<'configMap' | 'secret' | 'downwardAPI' | 'projected', Files>>> {
+  readonly nfs?: { readonly server: string; readonly path: string };
   readonly hostPath?: { readonly path: string; readonly type?: string };
 }
 
@@ -36,7 +38,7 @@ const HOST_TYPES = [
 ];
 
 export function sourceCauses(
-  { configMap, secret, downwardAPI, projected, hostPath }: Sources,
+  { configMap, secret, downwardAPI, projected, hostPath, nfs }: Sources,
   field: string,
 ): Causes {
   if (configMap) return fileCauses(configMap, `${field}.configMap`, 'name');
@@ -46,7 +48,22 @@ export function sourceCauses(
       ...needed(`${field}.hostPath.path`, hostPath.path, descending),
       ...oneOf(`${field}.hostPath.type`, hostPath.type, HOST_TYPES),
     ];
-  if (!downwardAPI) return modeCauses(`${field}.projected.defaultMode`, projected?.defaultMode);
+  if (nfs)
+    return [
+      ...when(!nfs.server, required(`${field}.nfs.server`)),
+      ...when(!nfs.path, required(`${field}.nfs.path`)),
+      ...when(
+        nfs.path[0] !== '/',
+        invalidValue(`${field}.nfs.path`, nfs.path, 'must be an absolute path'),
+      ),
+    ];
+  if (!downwardAPI)
+    return [
+      ...modeCauses(`${field}.projected.defaultMode`, projected?.defaultMode),
+      ...each(projected?.sources, `${field}.projected.sources`, (one, at) =>
+        one.secret ? fileCauses(one.secret, `${at}.secret`, 'name') : sourceCauses(one, at),
+      ),
+    ];
   const at = `${field}.downwardAPI`;
   return [
     ...modeCauses(`${at}.defaultMode`, downwardAPI.defaultMode),
@@ -83,7 +100,7 @@ function modeCauses(field: string, mode = 0): Causes {
 
 const descending: NameRule = (path) =>
   path.split('/').includes('..') ? ["must not contain '..'"] : [];
-const relative: NameRule = (path) => [
+export const relative: NameRule = (path) => [
   ...(path.startsWith('/') ? ['must be a relative path'] : []),
   ...descending(path),
 ];

@@ -8,7 +8,7 @@ import {
   type StorageClass,
   type PersistentVolume as Volume,
 } from '../../../kube/storage';
-import type { Requirement, StatusCause } from '../../../kube/types';
+import type { Requirement } from '../../../kube/types';
 import {
   atLeastZero,
   type Causes,
@@ -20,12 +20,14 @@ import {
   required,
   unchanged,
   unsupported,
+  when,
 } from './causes';
 import { AGE, column, NAME, wide } from './columns';
 import { kind, withField } from './kind';
 import { judged, qualifiedName, subdomain } from './metadataRules';
 import { labelSelectorCauses, nodeSelectorCauses } from './placementRules';
-import { filled, replaced } from './podDefaults';
+import { filled, sourceDefaults } from './podDefaults';
+import { classWarnings, sourceWarnings } from './podWarnings';
 
 /** Volumes, claims, their classes and the drivers of a node (pkg/apis/core/validation, pkg/apis/storage/validation). */
 
@@ -60,8 +62,7 @@ export const volumeKind = kind({
       persistentVolumeReclaimPolicy: 'Retain',
       volumeMode: 'Filesystem',
     });
-    const typed = spec.hostPath && { hostPath: filled(spec.hostPath, { type: '' }) };
-    return withField(object, 'spec', replaced(whole, typed ?? {}));
+    return withField(object, 'spec', sourceDefaults(whole));
   },
   created: (object) =>
     withField(object, 'status', {
@@ -72,12 +73,15 @@ export const volumeKind = kind({
     ...volumeCauses(object as Volume),
     ...(before === null ? FINE : volumeChanges(object as Volume, before as Volume)),
   ],
-  warned: (object) =>
-    (object as Volume).spec.persistentVolumeReclaimPolicy === 'Recycle'
+  warned: (object) => [
+    ...classWarnings(object),
+    ...((object as Volume).spec.persistentVolumeReclaimPolicy === 'Recycle'
       ? [
           'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
         ]
-      : [],
+      : []),
+    ...sourceWarnings((object as Volume).spec, 'spec'),
+  ],
   columns: [
     NAME,
     column<Volume>('Capacity', ({ spec }) => spec.capacity?.storage ?? '0'),
@@ -104,6 +108,7 @@ export const claimKind = kind({
   defaulted: (object) =>
     withField(object, 'spec', filled((object as Claim).spec ?? {}, { volumeMode: 'Filesystem' })),
   created: (object) => withField(object, 'status', { phase: 'Pending' }),
+  warned: classWarnings,
   refused: (object, before) => [
     ...claimCauses(object as Claim),
     ...(before === null ? FINE : claimChanges(object as Claim, before as Claim)),
@@ -175,10 +180,6 @@ function modesText(modes: readonly string[] = []): string {
   return Object.entries(MODES)
     .flatMap(([mode, short]) => (modes.includes(mode) ? [short] : []))
     .join(',');
-}
-
-function when(isWrong: boolean, cause: StatusCause): Causes {
-  return isWrong ? [cause] : FINE;
 }
 
 function modeCauses(modes: readonly string[]): Causes {

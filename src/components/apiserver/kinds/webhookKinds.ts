@@ -9,14 +9,16 @@ import {
   forbiddenField,
   invalidValue,
   oneOf,
+  overfull,
   required,
+  when,
 } from './causes';
 import { AGE, type Column, column, NAME, selectorText } from './columns';
 import { fieldOf, hasOtherSpec, type Kind, kind, withEmptyStatus, withField } from './kind';
 import {
   type ApiService,
   clientCauses,
-  each,
+  inTurn,
   MATCHING,
   type Matching,
   type Named,
@@ -28,7 +30,6 @@ import {
   selectorsCauses,
   type Webhook,
   type WebhookConfiguration,
-  when,
 } from './matchRules';
 import { judged, pathSegment, qualifiedName, serviceName, subdomain } from './metadataRules';
 import { labelSelectorCauses } from './placementRules';
@@ -80,7 +81,7 @@ function configurationKind(name: string, defaults: object): Kind {
       ),
     renewed: (object: WebhookConfiguration, before: WebhookConfiguration) =>
       !isSameJson(object.webhooks, before.webhooks),
-    refused: ({ webhooks }: WebhookConfiguration) => each('webhooks', webhooks, webhookCauses),
+    refused: ({ webhooks }: WebhookConfiguration) => inTurn('webhooks', webhooks, webhookCauses),
     columns: [NAME, counting<WebhookConfiguration>('Webhooks', ({ webhooks }) => webhooks), AGE],
   });
 }
@@ -101,7 +102,7 @@ function webhookCauses(hook: Webhook, at: string, earlier: readonly Webhook[]): 
   const { name, sideEffects, timeoutSeconds: seconds } = hook;
   return [
     ...(name ? judged(`${at}.name`, name, domain) : [required(`${at}.name`)]),
-    ...each(`${at}.rules`, hook.rules, ruleCauses),
+    ...inTurn(`${at}.rules`, hook.rules, ruleCauses),
     ...oneOf(`${at}.failurePolicy`, hook.failurePolicy, FAILURE_POLICIES),
     ...oneOf(`${at}.matchPolicy`, hook.matchPolicy, MATCH_POLICIES),
     ...(sideEffects
@@ -127,7 +128,7 @@ function webhookCauses(hook: Webhook, at: string, earlier: readonly Webhook[]): 
 function versionCauses(field: string, versions: readonly string[]): Causes {
   if (versions.length === 0) return [required(field, 'must specify one of v1, v1beta1')];
   return [
-    ...each(field, versions, (one, at, earlier) =>
+    ...inTurn(field, versions, (one, at, earlier) =>
       judged(at, one, earlier.includes(one) ? () => ['duplicate version'] : serviceName),
     ),
     ...when(
@@ -148,10 +149,9 @@ function expressionCauses(
 }
 
 function conditionCauses(field: string, all: readonly Named[], hasParams: boolean): Causes {
-  const message = `Too many: ${all.length}: must have at most 64 items`;
   return [
-    ...when(all.length > 64, { reason: 'FieldValueTooMany', message, field }),
-    ...each(field, all, (one, at, earlier) => [
+    ...overfull(field, all, 64),
+    ...inTurn(field, all, (one, at, earlier) => [
       ...expressionCauses(`${at}.expression`, one.expression, conditionOf(one, hasParams), ''),
       ...(one.name ? judged(`${at}.name`, one.name, qualifiedName) : [required(`${at}.name`)]),
       ...when(
@@ -181,8 +181,8 @@ function matchingCauses(field: string, matching: Matching = {}): Causes {
   return [
     ...oneOf(`${field}.matchPolicy`, matching.matchPolicy, MATCH_POLICIES),
     ...selectorsCauses(matching, field),
-    ...each(`${field}.resourceRules`, matching.resourceRules, ruleCauses),
-    ...each(`${field}.excludeResourceRules`, matching.excludeResourceRules, ruleCauses),
+    ...inTurn(`${field}.resourceRules`, matching.resourceRules, ruleCauses),
+    ...inTurn(`${field}.excludeResourceRules`, matching.excludeResourceRules, ruleCauses),
   ];
 }
 
@@ -226,7 +226,7 @@ function policyCauses(policy: Policy): Causes {
       required(`spec.matchConstraints${matching ? '.resourceRules' : ''}`),
     ),
     ...conditionCauses('spec.matchConditions', matchConditions, paramKind !== undefined),
-    ...each('spec.variables', variables, ({ name, expression, program }, at) => [
+    ...inTurn('spec.variables', variables, ({ name, expression, program }, at) => [
       ...(name?.trim()
         ? when(
             !IDENTIFIER.test(name),
@@ -240,7 +240,7 @@ function policyCauses(policy: Policy): Causes {
       required('spec.validations', neither),
       required('spec.auditAnnotations', neither),
     ),
-    ...each('spec.validations', validations, validationCauses),
+    ...inTurn('spec.validations', validations, validationCauses),
     ...when(
       annotations.length > 20,
       invalidValue(
@@ -249,7 +249,7 @@ function policyCauses(policy: Policy): Causes {
         'must not have more than 20 auditAnnotations',
       ),
     ),
-    ...each(
+    ...inTurn(
       'spec.auditAnnotations',
       annotations,
       ({ key = '', valueExpression, program }, at, earlier) => [
@@ -336,7 +336,7 @@ export const policyBindingKind = kind({
         : [required('spec.policyName')]),
       ...(paramRef ? paramRefCauses(paramRef, 'spec.paramRef') : FINE),
       ...matchingCauses('spec.matchResources', matchResources),
-      ...each(field, actions, (one, at, earlier) => [
+      ...inTurn(field, actions, (one, at, earlier) => [
         ...oneOf(at, one, ['Audit', 'Deny', 'Warn']),
         ...when(earlier.includes(one), duplicate(at, one)),
       ]),

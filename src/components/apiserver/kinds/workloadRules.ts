@@ -11,7 +11,8 @@ import {
   when,
 } from './causes';
 import { labelSelectorCauses } from './placementRules';
-import { specWarnings, templateCauses } from './podRules';
+import { templateCauses } from './podRules';
+import { nameWarnings, podWarnings } from './podWarnings';
 
 /** What workloads have in common (pkg/apis/apps/validation/validation.go). */
 interface Workload {
@@ -41,7 +42,10 @@ export function workloadCauses({
 export function workloadWarnings(object: KubeObject, before: KubeObject | null): readonly string[] {
   return object.metadata.generation === before?.metadata.generation
     ? []
-    : specWarnings((object as ReplicaSet).spec.template.spec, 'spec.template.spec');
+    : [
+        ...(before || object.kind === 'DaemonSet' ? [] : nameWarnings(object)),
+        ...podWarnings((object as ReplicaSet).spec.template, 'spec.template.'),
+      ];
 }
 
 export function isEmptySelector(selector: LabelSelector | undefined): boolean {

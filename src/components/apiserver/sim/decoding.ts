@@ -3,6 +3,7 @@ import { parseTime } from '../../../kube/time';
 import table from '../fields.json' with { type: 'json' };
 import type { Kind } from '../kinds/kind';
 import { pruned } from '../kinds/schemaRules';
+import marks from '../merging.json' with { type: 'json' };
 
 /**
  * Reads JSON as an object of its type, as Go does: fields that the type does not have go, wrong types are refused
@@ -173,6 +174,7 @@ const fine = new WeakMap<object, string>();
 function objectReader(type: string, fields: Readonly<Record<string, string>>): Reader {
   const inside = new Map<string, Reader>();
   const zeros: [string, unknown][] = [];
+  const plain = plainFields(type, fields);
   for (const [name, own] of Object.entries(fields)) {
     if (ALWAYS_THERE.test(own) || (name === 'state' && type === 'ContainerStatus'))
       zeros.push([name, zeroOf(own.replace('!', ''))]);
@@ -199,16 +201,28 @@ function objectReader(type: string, fields: Readonly<Record<string, string>>): R
       // An absent time is written as null, but for those of the metadata.
       if (one === null && /^(Micro)?Time/.test(fields[name] ?? '') && type !== 'ObjectMeta')
         return one;
-      // A probe's numbers are no pointers: zero is none, and gets its default.
-      if (one == null || (one === 0 && type === 'Probe' && fields[name] === 'int32'))
-        return undefined;
+      if (one == null) return undefined;
       const path = at.path === '' ? name : `${at.path}.${name}`;
       const read = reader(one, { struct: type, path, place }, reading);
-      return isOmitted(fields[name] ?? '', read) ? undefined : read;
+      return (!read && plain.has(name)) || isOmitted(fields[name] ?? '', read) ? undefined : read;
     });
     if (reading.unknown.length === seen && reading.error === '') fine.set(read, type);
     return read;
   };
+}
+
+/** Those whose zero Go cannot tell from nothing, so that it gets their default. Statuses stay as their writers compare them. */
+function plainFields(type: string, fields: Readonly<Record<string, string>>): Set<string> {
+  const { written = [], pointers = [] }: Record<string, string[]> = Object(marks)[type] ?? {};
+  const names = /Status|State$|ContainerState|Condition$/.test(type) ? [] : Object.keys(fields);
+  return new Set(
+    names.filter(
+      (name) =>
+        /^(string|boolean|int\d+)$/.test(fields[name] ?? '') &&
+        !written.includes(name) &&
+        !pointers.includes(name),
+    ),
+  );
 }
 
 /** Go writes no empty lists, maps and choices, but for those that are required (omitempty). */

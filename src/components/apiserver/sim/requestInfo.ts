@@ -35,6 +35,9 @@ export function infoOf({ method, path: whole }: Pick<ApiRequest, 'method' | 'pat
     name: '',
   } satisfies RequestInfo;
   if ((parts[0] !== 'api' && parts[0] !== 'apis') || rest.length === 0) return base;
+  // The way to watch before 1.11, which is still served: `/api/v1/watch/pods`.
+  const isOldWatch = method === 'GET' && rest[0] === 'watch' && rest.length > 1;
+  if (isOldWatch) rest.shift();
   // `namespaces/team` is an object of its own, `namespaces/team/pods` are pods in it.
   const isWithin =
     rest[0] === 'namespaces' && rest.length > 2 && !NAMESPACE_PARTS.has(rest[2] ?? '');
@@ -47,7 +50,9 @@ export function infoOf({ method, path: whole }: Pick<ApiRequest, 'method' | 'pat
     subresource: sub.join('/'),
     namespace: isWithin ? (rest[1] ?? '') : resource === 'namespaces' ? name : '',
   };
-  return { ...info, verb: verbOf(info) };
+  if (!isOldWatch) return { ...info, verb: verbOf(info) };
+  const selected = name && { fieldSelector: `metadata.name=${name}` };
+  return sub.length > 0 ? base : { ...info, verb: 'watch', query: { ...query, ...selected } };
 }
 
 const NO_QUERY = {};
