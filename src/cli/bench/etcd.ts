@@ -1,7 +1,6 @@
 import type { ClusterSystem, ClusterWorld } from '../../components/contract';
-import { plainRange } from '../../components/etcd/ctl/commands';
 import { plainPut } from '../../components/etcd/kv/apply';
-import { prefixInterval, range } from '../../components/etcd/mvcc/keys';
+import { plainRange, prefixInterval, range } from '../../components/etcd/mvcc/keys';
 import type { MemberState, Operation } from '../../components/etcd/types';
 import { partsOf } from '../../components/list';
 import { step } from '../../kernel/step';

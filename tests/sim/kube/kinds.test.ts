@@ -61,6 +61,37 @@ test('damaged objects and forbidden changes are refused in the words of a real 1
   }
 });
 
+test('everyday objects get the defaults, warnings and refusals of a real 1.34.3', () => {
+  const objects = parse(read('everydayKinds.yaml'));
+  const cases: [string, string[], unknown, object][] = JSON.parse(read('recorded/everyday.json'));
+  for (const [name, path, value, real] of cases) {
+    const sent = put({ metadata: { name: 'x' }, ...objects[name] }, path, value);
+    const { body, warnings = [] } = booted
+      .fork()
+      .ask('POST', `${placeOf(name.replace(/-.*/, ''))}?dryRun=All`, sent);
+    // Addresses and ports are drawn.
+    const { spec, message } = JSON.parse(
+      JSON.stringify(body).replace(/(clusterIPs?":\[?)"[\d.]+"|(odePort":)\d+/g, '$1$2"drawn"'),
+    );
+    expect.soft(message ? { message } : { spec, warnings }, `${name} ${path}`).toEqual(real);
+  }
+});
+
+test.each([
+  ['', ['a', 'b']],
+  ['/b', ['b']],
+])('the old path /watch/…/secrets%s is a watch', (end, names) => {
+  const cluster = booted.fork();
+  const { id } = cluster.ask('GET', `/api/v1/watch/namespaces/default/secrets${end}`);
+  for (const name of ['a', 'b']) cluster.create(`${HERE}/secrets`, { metadata: { name } });
+  cluster.for(0.1);
+  expect(
+    cluster.events
+      .map(({ body }) => body as ApiWatch)
+      .flatMap((one) => (one.type === 'ApiWatch' && one.id === id ? one.events : [])),
+  ).toMatchObject(names.map((name) => ({ type: 'ADDED', object: { metadata: { name } } })));
+});
+
 test.each([
   ['Secret', 'x|kubernetes.io/tls|2|0s'],
   ['CronJob', 'x|*/5 * * * MON|Asia/Seoul|False|0|<none>|0s|c|busybox|<none>'],

@@ -40,6 +40,8 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: shop }
 spec:
+  minReadySeconds: 0
+  strategy: { rollingUpdate: { maxUnavailable: 0 } }
   selector: { matchLabels: { app: shop } }
   template:
     metadata: { labels: { app: shop }, annotations: { prometheus.io/scrape: "true" } }
@@ -143,6 +145,8 @@ spec:
           image: example.com/edge:v1@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
           args: [/agent, --namespace=$(NAMESPACE)]
           env: [{ name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }]
+          lifecycle: { preStop: { exec: { command: [/leave] } } }
+          securityContext: { privileged: false, allowPrivilegeEscalation: true }
           ports: [{ name: https, containerPort: 8443 }]
           livenessProbe: { httpGet: { path: /livez, port: https, scheme: HTTPS } }
           readinessProbe: { httpGet: { path: /healthz, port: 10254 } }

@@ -87,8 +87,13 @@ function strategyCauses({ type, rollingUpdate }: Strategy): Causes {
     const why = "may not be specified when strategy `type` is 'Recreate'";
     return rollingUpdate === undefined ? FINE : [forbiddenField(`${field}.rollingUpdate`, why)];
   }
-  if (type !== 'RollingUpdate') return oneOf(`${field}.type`, type, ['Recreate', 'RollingUpdate']);
   const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
+  if (type !== 'RollingUpdate') {
+    const RollingUpdate = rollingUpdate
+      ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge }
+      : null;
+    return oneOf(field, { Type: type, RollingUpdate }, ['Recreate', 'RollingUpdate']);
+  }
   const [missing, more] = [
     `${field}.rollingUpdate.maxUnavailable`,
     `${field}.rollingUpdate.maxSurge`,

@@ -72,7 +72,7 @@ const POD = {
 };
 
 /** Of a pod and of every template of pods. */
-export function specDefaults(spec: PodSpec): PodSpec {
+function specDefaults(spec: PodSpec): PodSpec {
   const whole = filled(spec, POD);
   // The older name of the field still counts, and both are written.
   const account = spec.serviceAccountName || spec.serviceAccount || undefined;

@@ -137,6 +137,9 @@ function fieldCauses(
     : needed(at, path, () => [`error converting fieldPath: field label not supported: ${path}`]);
 }
 
+const AMOUNTS = ['limits', 'requests'].flatMap((one) =>
+  ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${one}.${name}`),
+);
 const SEVERAL = 'may not have more than one field specified at a time';
 
 export function valueFromCauses(
@@ -144,9 +147,13 @@ export function valueFromCauses(
   field: string,
 ): Causes {
   if (valueFrom === undefined) return FINE;
+  const resource: string | undefined = Object(valueFrom).resourceFieldRef?.resource;
   const given = Object.keys(valueFrom).length;
   return [
     ...fieldCauses(valueFrom.fieldRef, field, IN_VARIABLES),
+    ...(resource?.includes('.hugepages-')
+      ? FINE
+      : oneOf(`${field}.resourceFieldRef.resource`, resource, AMOUNTS)),
     ...keyCauses(valueFrom.configMapKeyRef, `${field}.configMapKeyRef`),
     ...keyCauses(valueFrom.secretKeyRef, `${field}.secretKeyRef`),
     ...when(

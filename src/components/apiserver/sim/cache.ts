@@ -2,11 +2,11 @@ import { AppendList } from '../../../kernel/appendList';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { KubeObject } from '../../../kube/types';
 import type { WatchResponseBody } from '../../etcd/kv/types';
-import { prefixInterval } from '../../etcd/mvcc/keys';
+import { plainRange, prefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import type { CacheChange, WatchCache } from '../types';
 import { relationsOf, withRelations } from './access/relations';
-import { askEtcd, decode, openStream, REGISTRY, rangeOf, type ServerTurn } from './etcd';
+import { askEtcd, decode, openStream, REGISTRY, type ServerTurn } from './etcd';
 
 /**
  * The watch cache: one read of everything, then one watch at etcd; whoever watches an API server is told from here
@@ -50,7 +50,7 @@ export function forgetCache(turn: ServerTurn): void {
 
 /** Reads everything, as soon as it watches: what happens meanwhile is part of it. */
 export function fillCache(turn: ServerTurn): void {
-  askEtcd(turn, rangeOf(prefixInterval(REGISTRY)), 'fill');
+  askEtcd(turn, plainRange(prefixInterval(REGISTRY)), 'fill');
 }
 
 export function filled(turn: ServerTurn, { kvs, rev }: RangeResponse): void {

@@ -2,7 +2,8 @@ import type { Turn } from '../../../kube/daemon';
 import { wake } from '../../../kube/daemon';
 import type { KubeObject } from '../../../kube/types';
 import type { KvRequest, LocalRequest } from '../../etcd/kv/types';
-import type { Interval, KeyValue, RangeRequest, TxnRequest } from '../../etcd/mvcc/types';
+import { plainRange } from '../../etcd/mvcc/keys';
+import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
 import { isRead } from '../../etcd/sim/answers';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/sim/errors';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
@@ -169,25 +170,6 @@ export function dropCalls(turn: ServerTurn, purpose: string): void {
   if (left.length < calls.length) setEtcd(turn, { calls: left });
 }
 
-export function rangeOf({ key, end }: Interval): RangeRequest {
-  return {
-    op: 'range',
-    key,
-    end,
-    limit: 0,
-    rev: 0,
-    serializable: false,
-    keysOnly: false,
-    countOnly: false,
-    sortTarget: 'KEY',
-    sortOrder: 'NONE',
-    minMod: 0,
-    maxMod: 0,
-    minCreate: 0,
-    maxCreate: 0,
-  };
-}
-
 /**
  * Writes a key, or deletes it (`object` null), provided that nobody has written it since `revision`; 0 = that it does
  * not exist. Otherwise it reads what is there (apiserver storage/etcd3/store.go, OptimisticPut and OptimisticDelete).
@@ -198,7 +180,7 @@ export function writing(
   revision: number,
   lease = 0,
 ): TxnRequest {
-  const range = rangeOf({ key, end: '' });
+  const range = plainRange({ key, end: '' });
   const success =
     object === null
       ? ({ op: 'delete', key, end: '', prevKv: true } as const)

@@ -1,5 +1,6 @@
+import { plainRange } from '../../etcd/mvcc/keys';
 import type { ApiServerState, InFlight, Reply, Verdict } from '../types';
-import { askEtcd, dropCalls, REGISTRY, rangeOf, type ServerTurn } from './etcd';
+import { askEtcd, dropCalls, REGISTRY, type ServerTurn } from './etcd';
 import { sleep } from './loopback';
 
 /** /livez, /readyz and /healthz with those of their checks that can fail here (apiserver pkg/server/healthz). */
@@ -40,7 +41,7 @@ export function health(turn: ServerTurn, flight: InFlight): Verdict | null {
   const excluded = [...request.path.matchAll(/[?&]exclude=([^&]*)/g)].map(([, name = '']) => name);
   const asked = checks.filter(({ name }) => only !== undefined || !excluded.includes(name));
   if (flight.waits === 0 && asked.some(({ fault }) => fault === ofEtcd)) {
-    askEtcd(turn, rangeOf({ key: `${REGISTRY}health`, end: '' }), 'revision', request.id);
+    askEtcd(turn, plainRange({ key: `${REGISTRY}health`, end: '' }), 'revision', request.id);
     return sleep(turn, flight, PATIENCE);
   }
   dropCalls(turn, request.id);

@@ -2,11 +2,12 @@ import type { ApiRequest } from '../../../kube/api';
 import { pathOf } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import type { KvResponse } from '../../etcd/kv/types';
+import { plainRange } from '../../etcd/mvcc/keys';
 import { kindAt } from '../kinds';
 import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
 import { addressAt } from '../kinds/serviceKind';
 import type { Compactor } from '../types';
-import { askEtcd, rangeOf, type ServerTurn } from './etcd';
+import { askEtcd, type ServerTurn } from './etcd';
 import { registryKey } from './reading';
 
 /** What an API server does by itself. */
@@ -62,7 +63,7 @@ export function claimCompaction(turn: ServerTurn): void {
     result: 'EQUAL',
     value: time,
   } as const;
-  const failure = [rangeOf({ key: COMPACTOR, end: '' })];
+  const failure = [plainRange({ key: COMPACTOR, end: '' })];
   askEtcd(turn, { op: 'txn', compare: [compare], success: [put], failure }, 'compactor');
   compactLater(turn);
 }

@@ -2,6 +2,7 @@ import { assert } from '../../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../../kube/api';
 import { note, wake } from '../../../kube/daemon';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
+import { plainRange } from '../../etcd/mvcc/keys';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { goDuration } from '../flags';
@@ -18,7 +19,7 @@ import { cors } from './cors';
 import { customKindAt, customKinds } from './definitions';
 import { collectionDone } from './deleting';
 import { describeServer } from './discovery';
-import { askEtcd, decode, dropCalls, rangeOf, type ServerTurn, withVersion } from './etcd';
+import { askEtcd, decode, dropCalls, type ServerTurn, withVersion } from './etcd';
 import { seat } from './fairness';
 import { HEALTH, health } from './health';
 import { checkOptions, negotiate } from './negotiation';
@@ -160,7 +161,7 @@ export function advance(turn: ServerTurn, from: InFlight): void {
 export function askObject(turn: ServerTurn, { kind, info, request }: InFlight): void {
   assert(kind !== null, 'a request for an object has a kind');
   const key = registryKey(kind, info.namespace, info.name);
-  askEtcd(turn, rangeOf({ key, end: '' }), 'object', request.id);
+  askEtcd(turn, plainRange({ key, end: '' }), 'object', request.id);
 }
 
 function moved(flight: InFlight, event: StageEvent['type']): InFlight {

@@ -3,14 +3,14 @@ import type { ApiResponse } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import { readSelector } from '../../../kube/labelSelectors';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
-import { prefixInterval } from '../../etcd/mvcc/keys';
+import { plainRange, prefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { Kind } from '../kinds/kind';
 import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
 import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
-import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
+import { askEtcd, decode, type ServerTurn } from './etcd';
 import { fieldsOf, filterOf, openWatcher } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
@@ -75,7 +75,7 @@ function readOne(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   const isFromCache =
     resourceVersion !== '' && cache.isReady && cache.revision >= Number(resourceVersion);
   if (!isFromCache && !flight.isCurrent) {
-    askEtcd(turn, rangeOf({ key, end: '' }), 'object', flight.request.id);
+    askEtcd(turn, plainRange({ key, end: '' }), 'object', flight.request.id);
     return WAITS;
   }
   const found = isFromCache ? (cache.objects.get(key) ?? null) : flight.existing;
@@ -95,7 +95,7 @@ function list(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     return askPage(turn, flight, kind, asked);
   if (resourceVersion === '' && flight.revision === null) {
     const { key, end } = prefixInterval(kind.prefix);
-    askEtcd(turn, { ...rangeOf({ key, end }), countOnly: true }, 'revision', request.id);
+    askEtcd(turn, { ...plainRange({ key, end }), countOnly: true }, 'revision', request.id);
     return WAITS;
   }
   const needed = resourceVersion === '' ? (flight.revision ?? 0) : asked;
@@ -221,7 +221,7 @@ export function askPage(turn: ServerTurn, flight: InFlight, kind: Kind, revision
   );
   const rev = token === null ? revision : Math.max(0, token.rv);
   const start = token === null ? key : `${kind.prefix}${token.start}`;
-  askEtcd(turn, { ...rangeOf({ key: start, end }), rev }, 'page', request.id);
+  askEtcd(turn, { ...plainRange({ key: start, end }), rev }, 'page', request.id);
   return WAITS;
 }
 

@@ -1,6 +1,7 @@
 import { canonicalJson, isSameJson } from '../../../kernel/json';
 import { timestamp } from '../../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../../kube/types';
+import { plainRange } from '../../etcd/mvcc/keys';
 import { KINDS } from '../kinds';
 import { type Causes, invalidValue } from '../kinds/causes';
 import { fieldOf, type Kind, withField } from '../kinds/kind';
@@ -14,7 +15,7 @@ import { doubtsIn, parseBody, strictText } from './bodyText';
 import { decodeKind, jsonTypeOf } from './decoding';
 import { deleteCollection, ending, isDryRun, isOver } from './deleting';
 import { drawName, drawUid } from './draws';
-import { askEtcd, REGISTRY, rangeOf, type ServerTurn, withVersion, writing } from './etcd';
+import { askEtcd, REGISTRY, type ServerTurn, withVersion, writing } from './etcd';
 import { applied, type Entries, ownersAfter, unconvertible, withOwners } from './fields/managers';
 import { printed } from './fields/merging';
 import { fieldsIn } from './fields/shapes';
@@ -182,7 +183,7 @@ export function intend(turn: ServerTurn, flight: InFlight): Verdict {
   const needsNamespace = kind.isNamespaced && request.method !== 'DELETE';
   if (needsNamespace && flight.namespace === null && namespaceOf(turn, flight) === null) {
     const key = `${REGISTRY}namespaces/${info.namespace}`;
-    askEtcd(turn, rangeOf({ key, end: '' }), 'namespace', request.id);
+    askEtcd(turn, plainRange({ key, end: '' }), 'namespace', request.id);
     return WAITS;
   }
   if (info.verb === 'create' && info.subresource === '') return create(turn, flight, kind);
@@ -195,7 +196,7 @@ export function intend(turn: ServerTurn, flight: InFlight): Verdict {
     return { flight: judged, ...change(turn, judged, kind, before) };
   }
   if (!isCurrent) {
-    askEtcd(turn, rangeOf({ key, end: '' }), 'object', request.id);
+    askEtcd(turn, plainRange({ key, end: '' }), 'object', request.id);
     return WAITS;
   }
   if (isApply(flight) && info.subresource === '') return createByApply(turn, flight, kind);

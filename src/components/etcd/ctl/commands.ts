@@ -1,5 +1,6 @@
 import { digestOf } from '../kv/auth';
 import type { Permission } from '../kv/types';
+import { plainRange } from '../mvcc/keys';
 import type { Compare, RangeRequest, TxnOp } from '../mvcc/types';
 import {
   type ClusterCommand,
@@ -12,25 +13,6 @@ import {
   leaseIdOf,
   problem,
 } from './types';
-
-/** A range of everything in an interval, without further wishes. */
-export function plainRange(keys: { readonly key: string; readonly end: string }): RangeRequest {
-  return {
-    op: 'range',
-    ...keys,
-    limit: 0,
-    rev: 0,
-    serializable: false,
-    keysOnly: false,
-    countOnly: false,
-    sortTarget: 'KEY',
-    sortOrder: 'NONE',
-    minMod: 0,
-    maxMod: 0,
-    minCreate: 0,
-    maxCreate: 0,
-  };
-}
 
 const SORTS: Readonly<Record<string, RangeRequest['sortTarget']>> = {
   KEY: 'KEY',

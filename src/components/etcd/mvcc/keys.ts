@@ -155,3 +155,23 @@ function order(a: KeyValue, b: KeyValue, target: RangeRequest['sortTarget']): nu
   const [x, y] = [a[FIELD[target]], b[FIELD[target]]];
   return x < y ? -1 : x > y ? 1 : 0;
 }
+
+/** A range of everything in an interval, without further wishes. */
+export function plainRange({ key, end }: Interval): RangeRequest {
+  return {
+    op: 'range',
+    key,
+    end,
+    limit: 0,
+    rev: 0,
+    serializable: false,
+    keysOnly: false,
+    countOnly: false,
+    sortTarget: 'KEY',
+    sortOrder: 'NONE',
+    minMod: 0,
+    maxMod: 0,
+    minCreate: 0,
+    maxCreate: 0,
+  };
+}
