@@ -1,5 +1,6 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { storedObjects } from '../components/apiserver/objects';
+import type { ApiServerState } from '../components/apiserver/types';
 import { memberName, membersIn, newestStore } from '../components/etcd/members';
 import { partsOf } from '../components/list';
 import { canonicalJson } from '../kernel/json';
@@ -86,7 +87,7 @@ export async function simulate(
   if (options.json) {
     const { message = null } = history.failure ?? {};
     io.out(
-      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: message, outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, traceHash })}\n`,
+      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: message, down: downIn(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, traceHash })}\n`,
     );
   } else {
     io.out(summary(history, outcome, expectations, options.hash ? traceHash : null));
@@ -127,6 +128,17 @@ function traceOf(history: History, file: string | null): string {
   }
   if (out !== null) closeSync(out);
   return hasher.digest();
+}
+
+/** Processes of Kubernetes that do not run at the end. */
+function downIn({ last }: History) {
+  return [...last.entities].flatMap(([id, { state }]) => {
+    if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id)) return [];
+    // All have a status; only an API server can fail to start.
+    const { status, failure } = state as Partial<ApiServerState>;
+    const process = id.replace('kubelet/', 'the kubelet of ').replace(/.*\//, '');
+    return status === 'running' ? [] : { process, status, error: failure?.why ?? null };
+  });
 }
 
 /** What kubectl has printed, and how the pods are. */
@@ -189,7 +201,14 @@ function summary(
       `  ${name}  ${client.ok} ok, ${client.failed} failed, ${client.unknown} unknown  ${client.last.text}`,
     );
   }
-  lines.push(...kubernetesLines(outcome), ...pendingLines(history));
+  lines.push(
+    ...downIn(history).map(
+      ({ process, status, error }) =>
+        `  ! ${process} ${error ? `does not start: ${error}` : `is ${status}`}`,
+    ),
+    ...kubernetesLines(outcome),
+    ...pendingLines(history),
+  );
   for (const { ok, path, expected, actual } of expectations) {
     lines.push(
       `  ${ok ? '✓' : '✕'} ${path} ${expected}${ok ? '' : `, but is ${JSON.stringify(actual)}`}`,

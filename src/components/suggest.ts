@@ -25,8 +25,11 @@ function distance(a: string, b: string, most: number): number {
 }
 
 /** The candidate that is nearest to `written`, when it is near enough. */
-export function nearest(written: string, candidates: Iterable<string>): string | null {
-  const most = Math.max(1, Math.floor(written.length / 3));
+export function nearest(
+  written: string,
+  candidates: Iterable<string>,
+  most = Math.max(1, Math.floor(written.length / 3)),
+): string | null {
   let best: { readonly name: string; readonly away: number } | null = null;
   for (const name of candidates) {
     const away = distance(written.toLowerCase(), name.toLowerCase(), most);

@@ -1,3 +1,4 @@
+import { FLAG_NAMES } from './apiserver/commandLine';
 import type { Refused } from './contract';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
 import { guessIn } from './kubelet/sim/software';
@@ -39,8 +40,8 @@ const IDLE = {
       '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
     ],
     CustomResourceDefinition: [
-      'its objects can be stored too, but no operator acts on them',
-      '이 종류의 오브젝트도 저장되지만 그에 따라 움직이는 오퍼레이터는 없어요',
+      'no operator acts on its objects',
+      '그 오브젝트에 따라 움직이는 오퍼레이터는 없어요',
     ],
   },
   withoutController: {
@@ -70,11 +71,24 @@ export function idlenessOf(kind: string): Idleness | null {
   return Object.hasOwn(IDLE.withoutController, kind) ? 'withoutController' : null;
 }
 
+/** It has an effect, though its objects have none. */
+const DEFINITION = 'CustomResourceDefinition';
+
 function idle(which: Idleness, en: string, ko: string): Gap[] {
   return Object.entries(IDLE[which]).map(([kind, real]) => ({
     at: new RegExp(`^${kind}\\.kind$`),
-    en: () => [`This ${kind} is stored, ${en}`, real[0]],
-    ko: () => [`이 ${kind} 오브젝트는 저장되지만 ${ko}`, real[1]],
+    en: () => [
+      kind === DEFINITION
+        ? 'The new kind is served and checked by its schema'
+        : `This ${kind} is stored, ${en}`,
+      real[0],
+    ],
+    ko: () => [
+      kind === DEFINITION
+        ? '새 종류는 제공되고 스키마로 검증돼요'
+        : `이 ${kind} 오브젝트는 저장되지만 ${ko}`,
+      real[1],
+    ],
   }));
 }
 
@@ -88,7 +102,7 @@ const GAPS: readonly Gap[] = [
   {
     at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
     unless: (_, kube) =>
-      /"orrery\/(label|deny|warn|delay|silent)"/.test(JSON.stringify(kube?.objects)),
+      /"orrery\/(label|deny|warn|delay|silent|untrusted)"/.test(JSON.stringify(kube?.objects)),
     en: (name) => [
       `No program really runs, so ready pods of "${name}" allow everything`,
       'unless their Service has the annotation orrery/deny, orrery/label or orrery/silent',
@@ -107,6 +121,29 @@ const GAPS: readonly Gap[] = [
     ko: (url) => [
       `클러스터 바깥은 모델에 없어서 ${url} 호출은 늘 실패해요`,
       '대신 Service를 지정하세요',
+    ],
+  },
+  {
+    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.caBundle$/,
+    en: () => [
+      'Certificates are not verified, so any PEM will do as caBundle',
+      'for the x509 error, annotate the Service with orrery/untrusted=true',
+    ],
+    ko: () => [
+      '인증서를 검증하지 않아서 caBundle은 PEM이기만 하면 돼요',
+      'x509 오류를 보려면 Service에 orrery/untrusted=true 어노테이션을 붙이세요',
+    ],
+  },
+  {
+    at: /^Secret\.type$/,
+    unless: (type) => type !== 'kubernetes.io/service-account-token',
+    en: () => [
+      'The token controller is not modelled yet, so this Secret gets no token',
+      'use kubectl create token',
+    ],
+    ko: () => [
+      '토큰 컨트롤러는 아직 모델에 없어서 이 Secret에 토큰이 채워지지 않아요',
+      '대신 kubectl create token을 쓰세요',
     ],
   },
   {
@@ -363,7 +400,15 @@ interface Written {
   readonly timeline: readonly { readonly action: Deed }[];
 }
 
-/** Of all manifests of a scenario, each where the document says it first. */
+function idleFlags(flags: object, ...path: Refused['path']): Refused[] {
+  const names = Object.keys(flags).filter((name) => !FLAG_NAMES.some((one) => one === name));
+  const message = `Not modelled, so of no effect here: --${names.join(', --')}`;
+  return names.length > 0
+    ? [{ path, message, remedy: 'whether a real server takes them is not checked' }]
+    : [];
+}
+
+/** Of all flags and manifests of a scenario, each where the document says it first. */
 export function unmodelledIn({ cluster: { kube }, timeline }: Written): Refused[] {
   const among = (objects: KubeSpec['objects'], ...place: Refused['path']) =>
     objects.flatMap((object, i) =>
@@ -373,6 +418,12 @@ export function unmodelledIn({ cluster: { kube }, timeline }: Written): Refused[
       })),
     );
   return once([
+    ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
+      idleFlags(flags, 'cluster', 'apiserver'),
+    ),
+    ...timeline.flatMap(({ action }, i) =>
+      action.do === 'flags' ? idleFlags(action.set as object, 'timeline', i) : [],
+    ),
     ...among(kube?.objects ?? []),
     ...timeline.flatMap(({ action }, i) =>
       action.do === 'apply' ? among(action.objects as KubeSpec['objects'], 'timeline', i) : [],

@@ -40,6 +40,7 @@ export interface PodCall {
   /** The webhook or APIService. */
   readonly name: string;
   readonly ip: string;
+  readonly port: number;
   /** Nobody listens there. */
   readonly isRefused?: boolean;
 }

@@ -51,6 +51,34 @@ describe('npm run sim', () => {
     expect(readFileSync(trace, 'utf8').trim().split('\n')).toHaveLength(said.outcome.events.total);
   });
 
+  const flagged = (flags: unknown, objects: object[] = []) =>
+    run(
+      sim,
+      ['-'],
+      JSON.stringify({ until: '1s', cluster: { nodes: 1, apiserver: { flags } }, objects }),
+    );
+
+  test.each([
+    [{ 'authorization-mode': 'rbac', profiling: false, 'audit-log-mode': 'batch' }],
+    [['kube-apiserver', '--authorization-mode=rbac', '--profiling', '--audit-log-mode=batch']],
+    [
+      'kube-apiserver --authorization-mode "rbac" \\\n --authorization-mode=Node --profiling --audit-log-mode=batch\n',
+    ],
+  ])('says who is down, and which flags do nothing: %j', async (flags) => {
+    const { stdout, stderr } = await flagged(flags);
+    expect(stdout.match(/! .*/g)).toEqual([
+      '! apiserver does not start: authorization-mode "rbac" is not a valid mode',
+    ]);
+    expect(stderr).toContain('no effect here: --profiling, --audit-log-mode;');
+  });
+
+  test('refuses a slip in a flag, and warns of a Secret that gets no token', async () => {
+    expect((await flagged('--anonymus-auth')).stderr).toContain('did you mean "anonymous-auth"?');
+    const type = 'kubernetes.io/service-account-token';
+    const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, type };
+    expect((await flagged({}, [secret])).stderr).toContain('gets no token');
+  });
+
   test('says why pods end Pending', async () => {
     const { stdout } = await run(sim, ['-', '--until', '6s'], JSON.stringify(BOARD));
     expect(stdout).toMatch(/checkout-2 is Pending, Unschedulable: 0\/\d+ nodes are available/);

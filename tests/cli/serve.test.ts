@@ -97,6 +97,12 @@ describe('npm run serve', () => {
     const strangers = { headers: { authorization: 'Bearer guess' } };
     expect((await ask(session, PODS, strangers)).code).toBe(401);
     expect((await ask(session, '/orrery/run', strangers)).code).toBe(401);
+    expect((await ask(session, '/livez', strangers)).text).toContain('Orrery: serve opens only');
+    for (const path of [
+      '/.well-known/openid-configuration',
+      '/debug/api_priority_and_fairness/dump_queues',
+    ])
+      expect((await ask(session, path)).text).toContain(`Orrery: a real server answers at ${path}`);
     // As a page from elsewhere would, whose name has been pointed here.
     expect((await ask(session, PODS, { headers: { host: 'example.com' } })).code).toBe(403);
     const large = { method: 'POST', body: `"${'x'.repeat(3 * 1024 * 1024)}"` };

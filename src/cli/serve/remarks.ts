@@ -40,10 +40,18 @@ const REAL = [
   /^(certificates|events|resource|storage)\.k8s\.io\//,
   /^networking\.k8s\.io\/(ipaddresses|servicecidrs)\//,
 ];
+const REAL_PATHS =
+  /^\/(\.well-known\/openid-configuration$|openid\/v1\/jwks$|metrics\/slis$|debug\/(api_priority_and_fairness|pprof|flags)\b)/;
 const LISTED = 'kubectl api-resources lists the kinds that are';
 
 function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   const { group, resource, subresource, verb } = info;
+  if (REAL_PATHS.test(info.path))
+    return failed(
+      answer,
+      501,
+      `Orrery: a real server answers at ${info.path}, which is not modelled yet`,
+    );
   // Then it is only the object that is missing.
   const isServed = (answer.body as Status | null)?.details?.name !== undefined;
   if (
@@ -56,15 +64,18 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   const why = resource === 'pods' ? 'no program really runs in a container' : LISTED;
   // `describe` and `drain` read other kinds on the side, and go on only if these are not found.
   const isRead = subresource === '' && ['get', 'list', 'watch'].includes(verb);
-  const [code, reason] = isRead ? [404, 'NotFound'] : [501, 'NotImplemented'];
   const message = `Orrery: the resource "${what}" is not modelled yet; ${why}`;
+  return failed(answer, isRead ? 404 : 501, message);
+}
+
+function failed(answer: ApiResponse, code: 404 | 501, message: string): ApiResponse {
   const body: Status = {
     kind: 'Status',
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
     message,
-    reason,
+    reason: code === 404 ? 'NotFound' : 'NotImplemented',
     code,
   };
   return { ...answer, code, body };

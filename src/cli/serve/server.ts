@@ -29,7 +29,10 @@ interface Parts {
 /** Only from this very machine. */
 const ADDRESS = '127.0.0.1';
 /** What a real API server has at its root; everything else is the page's. */
-const API = /^\/(api|apis|openapi|version|livez|readyz|healthz|metrics|logs)(\/|\?|$)/;
+const API =
+  /^\/(api|apis|openapi|version|livez|readyz|healthz|metrics|logs|debug|openid|\.well-known)(\/|\?|$)/;
+const CLOSED =
+  'Orrery: serve opens only to the token in its kubeconfig; the simulated API server, which may allow anonymous requests, was not asked';
 /** Where the page asks for the run that it follows. */
 export const RUN_PATH = '/orrery/run';
 
@@ -103,7 +106,7 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
       // The cluster judges its own tokens. Strangers leave no trace in the run: any page can make a browser ask here.
       const other = /^bearer (\S{1,4000})$/i.exec(request.headers.authorization ?? '')?.[1];
       if (!isOwner && (isRun || other === undefined || !knows(live, other))) {
-        refuse(response, 401, 'Unauthorized', 'Unauthorized');
+        refuse(response, 401, 'Unauthorized', isVerbatim ? 'Unauthorized' : CLOSED);
         return;
       }
       if (isRun && follower !== null) follower.tell(response);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { suggestion } from '../suggest';
+import { nearest, suggestion } from '../suggest';
 
 /** How documents and verbs write an API server's flags and files. */
 
@@ -38,9 +38,13 @@ const text = v.pipe(v.string(), v.maxLength(2_000));
 
 /** Whether a value makes sense is for the server to say, when it starts. */
 export const flagChanges = v.record(
-  v.picklist(
-    FLAG_NAMES,
-    ({ input }) => `no such flag is modelled: ${suggestion(String(input), FLAG_NAMES)}`,
+  v.pipe(
+    text,
+    // The real server has some 150 more, none of them so near to one of ours. They are kept, and warned of.
+    v.check(
+      (name) => /^[a-z][a-z\d-]*$/.test(name) && (nearest(name, FLAG_NAMES, 2) ?? name) === name,
+      ({ input }) => `no such flag: ${suggestion(input, FLAG_NAMES)}`,
+    ),
   ),
   v.pipe(
     v.union(
@@ -50,6 +54,26 @@ export const flagChanges = v.record(
     v.transform((value) => (value === null ? null : String(value))),
   ),
 );
+
+/** Also as a shell has it, or as the `command` of a static pod. */
+export const commandLine = v.pipe(v.unknown(), v.transform(pasted), flagChanges);
+
+function pasted(line: unknown): unknown {
+  if (typeof line !== 'string' && !Array.isArray(line)) return line;
+  const flags = new Map<string, string>();
+  const whole = [line]
+    .flat()
+    .join(' ')
+    .replace(/^\S*kube-apiserver|\\\s|["']/g, '');
+  for (const one of ` ${whole}`.split(/\s--?(?=[a-z])/)) {
+    const [name, value = 'true'] = one.trim().split(/[=\s]\s*(.*)/s);
+    if (!name) continue;
+    // Lists add up; of other flags the last one holds.
+    const before = /(plugins|origins|mode)$/.test(name) && flags.get(name);
+    flags.set(name, before ? `${before},${value}` : value);
+  }
+  return Object.fromEntries(flags);
+}
 
 export const tokenFile = v.pipe(
   v.string('write the lines of the file: token,user,uid,"group1,group2"'),

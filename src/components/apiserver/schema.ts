@@ -5,8 +5,8 @@ import { integer, name } from '../values';
 import {
   auditPolicy,
   changed,
+  commandLine,
   type Flags,
-  flagChanges,
   READ_POLICY,
   READ_TOKENS,
   tokenFile,
@@ -26,9 +26,9 @@ const KUBEADM: Flags = {
 export const apiserver = v.pipe(
   v.strictObject({
     replicas: v.optional(integer(1, 5), 1),
-    flags: v.optional(flagChanges, {}),
+    flags: v.optional(commandLine, {}),
     /** Further flags of single servers, by their names. */
-    flagsOf: v.optional(v.record(name, flagChanges), {}),
+    flagsOf: v.optional(v.record(name, commandLine), {}),
     tokens: v.optional(tokenFile),
     audit: v.optional(auditPolicy),
   }),

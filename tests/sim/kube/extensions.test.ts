@@ -32,7 +32,7 @@ function serve(cluster: KubeCluster, name: string, conduct: object = {}, spec: o
   const annotations = Object.fromEntries(
     Object.entries(conduct).map(([key, value]) => [`orrery/${key}`, value]),
   );
-  const ports = [{ name: 'https', port: 443, targetPort: 8443 }];
+  const ports = [{ name: 'https', port: 443, targetPort: 80 }];
   cluster.create(SERVICES, {
     metadata: { name, annotations },
     spec: { selector: { app: 'web' }, ports, ...spec },
@@ -153,6 +153,26 @@ it.each([
 });
 
 describe('webhooks', () => {
+  const PEM = btoa('-----BEGIN CERTIFICATE-----\nZm9v\n-----END CERTIFICATE-----\n');
+  it.each([
+    [
+      /org": could not get REST client: unable to load root certificates: unable to parse bytes as PEM block$/,
+      'Zm9v',
+      80,
+    ],
+    [/:9443: connect: connection refused$/, PEM, 9443],
+    [/10s": tls: .* x509: certificate signed by unknown authority$/, PEM, 80],
+  ])('fail on the way: %s', (words, caBundle, targetPort) => {
+    const cluster = base.fork();
+    serve(cluster, 'a', { untrusted: 'true' }, { ports: [{ port: 443, targetPort }] });
+    const clientConfig = { caBundle, service: { name: 'a', namespace: 'default' } };
+    const lenient = cluster.fork();
+    hook(cluster, 'validating', 'a', { clientConfig });
+    expect(write(cluster).message).toMatch(words);
+    hook(lenient, 'mutating', 'a', { clientConfig, failurePolicy: 'Ignore' });
+    expect(write(lenient).code).toBe(201);
+  });
+
   it('change an object one after the other, and once more if they have asked for that', () => {
     const cluster = base.fork();
     for (const name of 'abc')

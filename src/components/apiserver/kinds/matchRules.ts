@@ -33,7 +33,11 @@ export interface ServiceReference {
 
 export interface Webhook extends Matching {
   readonly name: string;
-  readonly clientConfig: { readonly url?: string; readonly service?: ServiceReference };
+  readonly clientConfig: {
+    readonly url?: string;
+    readonly caBundle?: string;
+    readonly service?: ServiceReference;
+  };
   readonly rules?: readonly Rule[];
   readonly matchConditions?: readonly Named[];
   readonly failurePolicy: string;

@@ -34,6 +34,7 @@ import {
   subdomain,
 } from './metadataRules';
 import { affinityCauses, spreadCauses } from './placementRules';
+import { securityCauses } from './securityRules';
 import {
   envFromCauses,
   relative,
@@ -67,7 +68,7 @@ export function specCauses(spec: PodSpec, field: string): Causes {
     ...oneOf(at('restartPolicy'), spec.restartPolicy, ['Always', 'OnFailure', 'Never']),
     ...oneOf(at('dnsPolicy'), dnsPolicy, DNS_POLICIES),
     ...labelCauses(at('nodeSelector'), spec.nodeSelector),
-    ...securityCauses(spec, field),
+    ...securityCauses(spec, field, spec),
     ...affinityCauses(spec.affinity, at('affinity')),
     ...(dnsPolicy === 'None' && dnsConfig === undefined
       ? [required(at('dnsConfig'), 'must provide `dnsConfig` when `dnsPolicy` is None')]
@@ -220,7 +221,7 @@ function containerListCauses(
   const isInit = list === 'initContainers';
   const all = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
   return each(spec[list], `${field}.${list}`, (container, at, i) => [
-    ...containerCauses(container, at, volumes),
+    ...containerCauses(container, at, volumes, spec),
     ...twice(all, isInit ? spec.containers.length + i : i, ({ name }) => name, `${at}.name`),
     ...WHILE_RUNNING.flatMap((name) => {
       if (!container[name]) return FINE;
@@ -263,42 +264,13 @@ function hostPortCauses({ containers, hostNetwork }: PodSpec, field: string): Ca
   );
 }
 
-interface Security extends Partial<Record<'fsGroup' | 'runAsUser' | 'runAsGroup', number>> {
-  readonly seccompProfile?: { readonly type: string; readonly localhostProfile?: string };
-}
-
-/** Of a pod or a container. */
-function securityCauses(owner: object, field: string): Causes {
-  const { securityContext: given = {} } = owner as { securityContext?: Security };
-  const [at, profile] = [`${field}.securityContext`, given.seccompProfile];
-  return [
-    ...(['fsGroup', 'runAsUser', 'runAsGroup'] as const).flatMap((name) => {
-      const id = given[name];
-      return id && !within(id, 2 ** 31 - 1)
-        ? invalidValue(`${at}.${name}`, id, 'must be between 0 and 2147483647, inclusive')
-        : FINE;
-    }),
-    ...oneOf(`${at}.seccompProfile.type`, profile?.type, [
-      'Localhost',
-      'RuntimeDefault',
-      'Unconfined',
-    ]),
-    ...when(
-      profile?.type === 'Localhost' && profile.localhostProfile === undefined,
-      required(
-        `${at}.seccompProfile.localhostProfile`,
-        'must be set when seccomp type is Localhost',
-      ),
-    ),
-  ];
-}
-
 const SPACE = 'must not have leading or trailing whitespace';
 
 function containerCauses(
   container: Container,
   field: string,
   volumes: ReadonlySet<string>,
+  spec: PodSpec,
 ): Causes {
   const { name = '', image = '', ports = [], env = [], imagePullPolicy, resources } = container;
   const { volumeMounts = [] } = container;
@@ -347,7 +319,7 @@ function containerCauses(
     ...(isPrivileged(container)
       ? [forbiddenField(`${field}.securityContext.privileged`, BY_POLICY)]
       : FINE),
-    ...securityCauses(container, field),
+    ...securityCauses(container, field, spec),
   ];
 }
 

@@ -52,6 +52,10 @@ export function conductOf(service: Service | undefined) {
     labels,
     deny: told('deny'),
     warn: told('warn'),
+    distrust:
+      told('untrusted') === 'true'
+        ? 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
+        : '',
     /** null = for ever. */
     delay:
       told('silent') === 'true'
@@ -83,29 +87,33 @@ interface Call extends PodCall {
   readonly delay: Micros | null;
   /** The error where nobody listens; '' = others were called too, who may still answer. */
   readonly refusal: string;
+  /** The error of the handshake, where somebody listens. */
+  readonly distrust?: string;
 }
 
 export function callPods(
   turn: ServerTurn,
   addresses: readonly Address[],
-  call: Pick<Call, 'name' | 'until' | 'delay'> & { readonly over: Omit<CallOver, 'error'> },
+  call: Pick<Call, 'name' | 'until' | 'delay' | 'distrust'> & {
+    readonly over: Omit<CallOver, 'error'>;
+  },
 ): void {
   const over = { ...call.over, error: 'context deadline exceeded' };
   endCall(turn, call.until - turn.now, over);
   for (const { ip, port, node } of addresses) {
     const refusal =
       addresses.length > 1 ? '' : `dial tcp ${ip}:${port}: connect: connection refused`;
-    const body: Call = { ...call, type: 'PodCall', ip, over, refusal };
+    const body: Call = { ...call, type: 'PodCall', ip, port, over, refusal };
     if (turn.state.nodes.includes(node))
       turn.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
   }
 }
 
 export function hearPod(turn: ServerTurn): void {
-  const { over, until, delay, isRefused, refusal } = turn.event.body as Call; // as it was sent
-  const after = isRefused ? (refusal === '' ? null : 0) : delay;
+  const { over, until, delay, isRefused, refusal, distrust = '' } = turn.event.body as Call; // as it was sent
+  const after = isRefused ? (refusal === '' ? null : 0) : distrust ? 0 : delay;
   if (after !== null && turn.now + after < until)
-    endCall(turn, after, { ...over, error: isRefused ? refusal : '' });
+    endCall(turn, after, { ...over, error: isRefused ? refusal : distrust });
 }
 
 export function endCall(turn: ServerTurn, after: Micros, over: CallOver): void {

@@ -87,10 +87,11 @@ function ask(turn: KubeletTurn, { type, uid, count }: AskBody): void {
   turn.effects.push({ kind: 'send', to: `kubelet/${peer.spec.nodeName}`, body });
 }
 
-function listens(pod: RuntimePod | null, now: Micros): boolean {
+function listens(pod: RuntimePod | null, now: Micros, port = 0): boolean {
   return (pod?.containers ?? []).some(
     (one) =>
       isRunning(one, now) &&
+      (port === 0 || one.program.ports.length === 0 || one.program.ports.includes(port)) &&
       one.program.answers !== null &&
       now >= one.startedAt + one.program.answers,
   );
@@ -101,13 +102,17 @@ export function answerCall(
   { machine, address }: KubeletState,
   { body, from, at }: Occurrence,
 ): Effect[] {
-  const { ip } = body as PodCall;
+  const { ip, port } = body as PodCall;
   if (machine.offSince !== null) return [];
   // The machine's own address is that of each pod with `hostNetwork`.
   const pods = [...machine.pods.values()].filter(
     ({ sandbox }) => ip === address || ip === sandbox?.address,
   );
-  const reply = { ...body, type: 'PodReply', isRefused: !pods.some((pod) => listens(pod, at)) };
+  const reply = {
+    ...body,
+    type: 'PodReply',
+    isRefused: !pods.some((pod) => listens(pod, at, port)),
+  };
   return [{ kind: 'send', to: from, body: reply }];
 }
 

@@ -56,14 +56,31 @@ function call(attributes: Attributes, hook: Hook, index: number): Called {
   const backend = hook.clientConfig.service && backendOf(turn, hook.clientConfig.service);
   const conduct = conductOf(backend?.service);
   const over = { type: 'WEBHOOK_OVER', waiter: waiterOf(attributes), index } as const;
-  const found = addressesOf(hook, backend);
+  const found = isReadable(hook.clientConfig.caBundle) ? addressesOf(hook, backend) : NO_PEM;
   if (typeof found === 'string') endCall(turn, 0, { ...over, error: found });
   else {
     const at = drawBelow(turn, found.length);
     const until = turn.now + hook.timeoutSeconds * 1_000_000;
-    callPods(turn, found.slice(at, at + 1), { name: hook.name, over, until, delay: conduct.delay });
+    callPods(turn, found.slice(at, at + 1), {
+      name: hook.name,
+      over,
+      until,
+      delay: conduct.delay,
+      distrust: conduct.distrust,
+    });
   }
   return { hook, conduct };
+}
+
+const NO_PEM = 'unable to load root certificates: unable to parse bytes as PEM block';
+
+/** Only the frame of PEM is looked at (client-go transport, rootCertPool). */
+function isReadable(caBundle = ''): boolean {
+  try {
+    return caBundle === '' || /^-----BEGIN .*-----\s*\n[^-]*^-----END /m.test(atob(caBundle));
+  } catch {
+    return false;
+  }
 }
 
 /** A text = why there are none (ResolveEndpoint). */
@@ -96,7 +113,11 @@ function outcomeOf({ hook, conduct }: Called, error: string, place: string): Dec
   const { host, path } = service
     ? { ...service, host: `${service.name}.${service.namespace}.svc:${service.port}` }
     : urlParts(url);
-  const message = `failed calling webhook "${name}": failed to call webhook: Post "https://${host}${path || '/'}?timeout=${timeoutSeconds}s": ${error}`;
+  const why =
+    error === NO_PEM
+      ? 'could not get REST client'
+      : `failed to call webhook: Post "https://${host}${path || '/'}?timeout=${timeoutSeconds}s"`;
+  const message = `failed calling webhook "${name}": ${why}: ${error}`;
   return {
     refused: failure(500, 'InternalError', `Internal error occurred: ${message}`, {
       causes: [{ message }],
