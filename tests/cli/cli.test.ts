@@ -55,7 +55,14 @@ describe('npm run sim', () => {
     run(
       sim,
       ['-'],
-      JSON.stringify({ until: '1s', cluster: { nodes: 1, apiserver: { flags } }, objects }),
+      JSON.stringify({
+        apiVersion: 'orrery/v1',
+        kind: 'Scenario',
+        metadata: { name: 'f', title: 'f' },
+        until: '1s',
+        cluster: { nodes: 1, apiserver: { flags } },
+        objects,
+      }),
     );
 
   test.each([

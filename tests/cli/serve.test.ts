@@ -98,11 +98,6 @@ describe('npm run serve', () => {
     expect((await ask(session, PODS, strangers)).code).toBe(401);
     expect((await ask(session, '/orrery/run', strangers)).code).toBe(401);
     expect((await ask(session, '/livez', strangers)).text).toContain('Orrery: serve opens only');
-    for (const path of [
-      '/.well-known/openid-configuration',
-      '/debug/api_priority_and_fairness/dump_queues',
-    ])
-      expect((await ask(session, path)).text).toContain(`Orrery: a real server answers at ${path}`);
     // As a page from elsewhere would, whose name has been pointed here.
     expect((await ask(session, PODS, { headers: { host: 'example.com' } })).code).toBe(403);
     const large = { method: 'POST', body: `"${'x'.repeat(3 * 1024 * 1024)}"` };
@@ -111,6 +106,11 @@ describe('npm run serve', () => {
       text: expect.stringContaining('Request entity too large: limit is 3145728'),
     });
     expect(session.live.deeds).toHaveLength(1);
+    for (const path of [
+      '/.well-known/openid-configuration',
+      '/debug/api_priority_and_fairness/dump_queues',
+    ])
+      expect((await ask(session, path)).text).toContain(`Orrery: a real server answers at ${path}`);
   });
 
   test('passes the bookmarks of a watch for pods on', async () => {

@@ -289,7 +289,7 @@ describe('an APIService', () => {
     serve(cluster, 'metrics', {}, { selector: null });
     const steps = {
       ServicePortError: patch({ spec: { ports: [{ port: 80 }] } }),
-      EndpointsNotFound: patch({ spec: { ports: [{ port: 443 }] } }),
+      EndpointsNotFound: patch({ spec: { ports: [{ port: 443, targetPort: 80 }] } }),
       MissingEndpoints: patch({ spec: { selector: { app: 'other' } } }),
       Passed: patch({ spec: { selector: { app: 'web' } } }),
       FailedDiscoveryCheck: patch({ metadata: { annotations: { 'orrery/silent': 'true' } } }),
