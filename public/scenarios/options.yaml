@@ -7,8 +7,8 @@ metadata:
     en: The API server's options decide what passes. They are read when it starts.
     ko: API 서버의 옵션이 무엇을 통과시킬지 정해요. 옵션은 시작할 때 읽어요.
   question:
-    en: A pod is refused. Which switch lets it in?
-    ko: 파드가 거절당했어요. 어느 스위치를 켜야 할까요?
+    en: Can a switch stop even the admin?
+    ko: 스위치 하나가 관리자도 막을 수 있을까요?
   topic: apiserver
   level: 1
   minutes: 4
@@ -39,7 +39,6 @@ timeline:
     body:
       metadata: { name: tool }
       spec: { containers: [{ name: app, image: nginx, securityContext: { privileged: true } }] }
-  - { at: 10s, name: ann, do: request, by: { token: ann-4f2 }, path: /api }
   - at: 11s
     name: write
     do: tokens
@@ -55,14 +54,22 @@ timeline:
     by: { anonymous: true }
     path: /version
     headers: { origin: "https://a.example" }
-  - { at: 18s, name: list, do: flags, set: { cors-allowed-origins: '//a\.example$' } }
+  - { at: 18s, name: list, do: flags, set: { cors-allowed-origins: '^https://a\.example$' } }
   - at: 21s
     name: listed
     do: request
     by: { anonymous: true }
     path: /version
     headers: { origin: "https://a.example" }
-  - { at: 22s, name: count, do: flags, set: { apiserver-count: 3 } }
+  - { at: 22s, do: flags, set: { enable-admission-plugins: "NodeRestriction,AlwaysPullImages" } }
+  - at: 25s
+    name: third
+    do: request
+    method: POST
+    path: /api/v1/namespaces/default/pods
+    body:
+      metadata: { name: web }
+      spec: { containers: [{ name: app, image: "nginx:1.27" }] }
 moments:
   first-sent: { when: { event: { type: asked }, after: first } }
   refused:
@@ -70,9 +77,6 @@ moments:
   second-sent: { when: { event: { type: asked }, after: second } }
   created:
     when: { event: { type: replied, where: { resource: pods, code: 201 } }, after: second }
-  ann-sent: { when: { event: { type: asked }, after: ann } }
-  unknown:
-    when: { event: { type: replied, where: { path: /api, code: 401 } }, after: ann }
   early-sent: { when: { event: { type: asked }, after: early } }
   still:
     when: { event: { type: replied, where: { path: /api, code: 401 } }, after: early }
@@ -85,6 +89,9 @@ moments:
   listed-sent: { when: { event: { type: asked }, after: listed } }
   shown:
     when: { event: { type: replied, where: { path: /version, code: 200 } }, after: listed }
+  third-sent: { when: { event: { type: asked }, after: third } }
+  changed:
+    when: { event: { type: replied, where: { resource: pods, code: 201 } }, after: third }
 poster: { moment: refused }
 expect:
   - { at: { moment: allow }, path: pods.total, equals: 0 }
@@ -92,46 +99,50 @@ expect:
 figure: gate
 lesson:
   - stop: { moment: first, plus: -1s }
-    show: [stations, switches]
+    show: [switches]
     clauses:
       - en: "The API server is started with options: its switches. Here are seven of them."
         ko: API 서버는 옵션이라는 스위치들을 달고 시작해요. 그중 일곱 개예요.
     noteRef: A3
   - from: { moment: first-sent }
-    stop: { moment: refused }
+    stop: { moment: first-sent }
     show: [stations, switches, request]
-    lasts: 2400ms
     clauses:
-      - en: You want a privileged pod.
-        ko: privileged 파드를 요청해요.
-      - en: It is refused.
-        ko: 거절당해요.
-        when: { moment: refused }
+      - en: You are the admin, and ask for a privileged pod.
+        ko: 관리자인 내가 privileged 파드를 요청해요.
     noteRef: A3
     ask:
       kind: choice
-      at: switches
+      at: stations
       question:
-        en: Which switch decides?
-        ko: 어느 스위치가 정할까요?
+        en: Which station stops you?
+        ko: 어디에서 막힐까요?
       options:
-        - text: { en: admission-plugins, ko: 승인 플러그인 옵션 }
-          if: { fact: stage, equals: admission }
+        - text: { en: May you?, ko: 권한은? }
+          if: { fact: stage, equals: authorization }
           because:
-            en: It was refused before admission.
-            ko: 그보다 먼저, 검증에서 막혔어요.
-        - text: { en: allow-privileged, ko: allow-privileged 옵션 }
-          if: { moment: created }
-        - text: { en: token-auth-file, ko: token-auth-file 옵션 }
+            en: The admin has every right.
+            ko: 관리자에게는 모든 권한이 있어요.
+        - text: { en: Well written?, ko: 잘 적었나? }
+          if: { fact: stage, equals: validation }
+        - text: { en: None, ko: 안 막혀요 }
           because:
-            en: That one never looks at pods.
-            ko: 그 스위치는 파드를 보지 않아요.
+            en: A switch binds the admin too.
+            ko: 스위치는 관리자도 막아요.
       facts:
         stage: { field: stage, of: refused }
+  - stop: { moment: refused }
+    answers: true
+    show: [stations, request, allow-privileged]
+    lasts: 2400ms
+    clauses:
+      - en: With this switch off, such a pod is invalid, whoever asks.
+        ko: 이 스위치가 꺼져 있으면 누가 보내든 잘못 적은 파드예요.
+        when: { moment: refused }
+    noteRef: A3
   - from: { moment: second-sent }
     stop: { moment: created }
-    answers: true
-    show: [stations, switches, request, allow-privileged]
+    show: [stations, request, allow-privileged]
     lasts: 3s
     clauses:
       - en: You restart it with `--allow-privileged`.
@@ -140,24 +151,19 @@ lesson:
         ko: 같은 요청이 통과해요.
         when: { moment: created }
     noteRef: A3
-  - from: { moment: ann-sent }
-    stop: { moment: write, plus: 1ms }
-    show: [stations, switches, request, file, token-auth-file]
-    lasts: 3s
+  - from: { moment: early-sent }
+    stop: { moment: early-sent }
+    show: [stations, request, file, token-auth-file]
     clauses:
-      - en: Ann's token is unknown.
-        ko: Ann의 토큰은 모르는 토큰이에요.
-        when: { moment: unknown }
-      - en: You write it into the token file.
-        ko: 토큰 파일에 적어 넣어요.
-        when: { moment: write, plus: 1ms }
+      - en: Ann is new. You have added her token to the token file.
+        ko: 새로 온 Ann의 토큰을 토큰 파일에 적어 넣었어요.
     noteRef: A3
     ask:
       kind: choice
       at: request
       question:
-        en: Does it work now?
-        ko: 이제 될까요?
+        en: Does the server know her?
+        ko: 서버가 Ann을 알아볼까요?
       options:
         - text: { en: Only after a restart, ko: 다시 시작해야 돼요 }
           if: { before: [still, known] }
@@ -165,21 +171,18 @@ lesson:
           because:
             en: This file is read once, at the start.
             ko: 이 파일은 시작할 때 한 번만 읽어요.
-  - from: { moment: early-sent }
-    stop: { moment: still }
+  - stop: { moment: still }
     answers: true
-    show: [stations, switches, request, file, token-auth-file]
+    show: [stations, request, file, token-auth-file]
     lasts: 1400ms
     clauses:
-      - en: Ann tries again.
-        ko: Ann이 다시 해 봐요.
-      - en: "Still unknown: the server has read the file only once."
-        ko: 여전히 몰라요. 서버는 파일을 한 번만 읽었으니까요.
+      - en: "Not yet: the server read the file when it started."
+        ko: 아직 몰라요. 서버는 시작할 때만 파일을 읽었으니까요.
         when: { moment: still }
     noteRef: A3
   - from: { moment: restart, plus: 1ms }
     stop: { moment: known }
-    show: [stations, switches, request, file, token-auth-file]
+    show: [stations, request, file, token-auth-file]
     lasts: 3800ms
     clauses:
       - en: You restart the server, and it reads the file.
@@ -190,36 +193,28 @@ lesson:
         when: { moment: known }
     noteRef: A3
   - from: { moment: page-sent }
-    stop: { moment: hidden }
-    show: [stations, switches, request, file, cors-allowed-origins]
-    lasts: 2400ms
-    clauses:
-      - en: A web page from elsewhere asks for `/version`.
-        ko: 다른 곳의 웹 페이지가 `/version`을 요청해요.
-      - en: The server answers, but the browser hides it.
-        ko: 서버는 답하지만 브라우저가 감춰요.
-        when: { moment: hidden }
-    noteRef: A3
-  - from: { moment: listed-sent }
+    through: [{ moment: listed-sent }]
     stop: { moment: shown }
-    show: [stations, switches, request, file, cors-allowed-origins]
-    lasts: 2400ms
+    show: [stations, request, cors-allowed-origins]
+    lasts: 4s
     clauses:
-      - en: You put its site on the CORS list and restart.
-        ko: 그 사이트를 CORS 목록에 넣고 다시 시작해요.
-      - en: Now the page may read the answer.
-        ko: 이제 페이지가 답을 읽을 수 있어요.
+      - en: Browsers hide answers from other sites’ pages.
+        ko: 브라우저는 다른 사이트의 페이지에 답을 감춰요.
+        when: { moment: hidden }
+      - en: A site that fits the CORS pattern may read them.
+        ko: CORS 패턴에 맞는 사이트는 읽을 수 있어요.
         when: { moment: shown }
     noteRef: A3
-  - from: { moment: count, plus: 1ms }
-    stop: { moment: count, plus: 3s }
-    show: [stations, switches, request, file, apiserver-count]
+  - from: { moment: third-sent }
+    stop: { moment: changed }
+    show: [stations, request, enable-admission-plugins, filled]
+    lasts: 3s
     clauses:
-      - en: "`--apiserver-count` sounds like a count."
-        ko: "`--apiserver-count`는 개수처럼 들려요."
-      - en: It starts no server and counts none.
-        ko: 서버를 띄우지도 세지도 않아요.
-        when: { moment: count, plus: 3s }
+      - en: You switch on an admission plugin.
+        ko: 승인 플러그인을 하나 켜요.
+      - en: "It changes your pod: always pull the image."
+        ko: 이미지를 매번 받아 오도록 플러그인이 파드를 고쳐요.
+        when: { moment: changed }
     noteRef: A3
 closing:
   takeaway:
@@ -227,8 +222,8 @@ closing:
     ko: API 서버의 옵션이 무엇을 통과시킬지 정해요. 옵션은 시작할 때 읽어요.
   note: A3
   card:
-    en: They are inputs, not print-outs; the count belongs to an old mechanism.
-    ko: 출력이 아니라 입력이에요. 개수 옵션은 옛 방식에서만 써요.
+    en: "--apiserver-count told a server how many of them run. Today each signs in by itself."
+    ko: "--apiserver-count는 서버가 모두 몇 대인지 알려 주던 옵션이에요. 지금은 각자 등록해요."
   challenge:
     en: Enable an admission plugin that does not exist.
     ko: 없는 승인 플러그인을 켜 보세요.
@@ -242,5 +237,9 @@ closing:
         - { do: flags, set: { enable-admission-plugins: "NodeRestriction,Magic" } }
     - label: { en: Take it out again, ko: 다시 빼기 }
       at: 30s
+      after: 3s
+      because:
+        en: It knows every name on the list, so it starts.
+        ko: 목록의 이름을 모두 아니까 서버가 떠요.
       actions:
         - { do: flags, set: { enable-admission-plugins: NodeRestriction } }

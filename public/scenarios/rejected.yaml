@@ -149,10 +149,10 @@ lesson:
   - stop: { moment: guess, plus: -1s }
     show: [stations]
     clauses:
-      - en: In the API server, five stations can refuse a request.
-        ko: API 서버에서 요청을 거절할 수 있는 곳은 다섯이에요.
-      - en: Their order never changes.
-        ko: 순서는 바뀌지 않아요.
+      - en: Five stations check a request, always in this order.
+        ko: 다섯 곳이 늘 이 순서로 요청을 검사해요.
+      - en: At the small mark it is filled in.
+        ko: 작은 점에서는 빈칸을 채워요.
     noteRef: A2
   - from: { moment: guess-sent }
     stop: { moment: unknown }
@@ -217,8 +217,8 @@ lesson:
     clauses:
       - en: She corrects the port.
         ko: 포트를 고쳐서 다시 보내요.
-      - en: "Now admission stops her: the quota is used up."
-        ko: 이번에는 승인 제어가 막아요. 쿼터가 다 찼으니까요.
+      - en: "Now validating admission stops her: the quota is used up."
+        ko: 이번에는 검증 승인이 막아요. 쿼터가 다 찼으니까요.
         when: { moment: exceeded }
     noteRef: A2
   - from: { moment: again-sent }
@@ -233,7 +233,7 @@ lesson:
         when: { moment: taken }
     noteRef: A2
   - from: { moment: renamed-sent }
-    stop: { moment: created }
+    stop: { moment: created, plus: 100ms }
     show: [stations, request, rights, quota, names]
     lasts: 3s
     clauses:
@@ -241,7 +241,13 @@ lesson:
         ko: 다른 이름을 골라요.
       - en: No station objects, and only now is the pod stored.
         ko: 아무 데서도 막지 않아요. 이제야 파드가 저장돼요.
-        when: { moment: created }
+        when: { moment: created, plus: 100ms }
+    noteRef: A2
+  - stop: { moment: created, plus: 110ms }
+    show: [stations, request, rights, quota, names, filled]
+    clauses:
+      - en: On the way, mutating admission filled in what Ann left out. It can refuse, too.
+        ko: 오는 길에 변형 승인이 Ann이 비워 둔 칸을 채웠어요. 여기서 거절할 수도 있어요.
     noteRef: A2
 closing:
   takeaway:
@@ -249,24 +255,33 @@ closing:
     ko: API 서버는 정해진 순서로 검사해요. 처음 막은 곳이 답해요.
   note: A2
   card:
-    en: "In this order: who, may they, complete it, well formed, allowed, store."
-    ko: 순서는 신원, 권한, 채우기, 형식, 허용, 저장이에요.
+    en: "Who? May you? (Fill in.) Well written? Allowed here? Free name?"
+    ko: 누구? 권한은? (채우기) 잘 적었나? 여기서 되나? 빈 이름인가?
   challenge:
     en: Let Bob ask for a secret that does not exist. What does he learn?
     ko: Bob이 없는 시크릿을 요청하게 해 보세요. 무엇을 알게 될까요?
-  because:
-    en: Rights are checked before anything is looked up. So Bob hears Forbidden whether the secret exists or not; only who may read it hears NotFound.
-    ko: 찾아보기 전에 권한부터 봐요. 그래서 Bob은 시크릿이 있든 없든 Forbidden을 들어요. NotFound는 읽을 권한이 있어야 들을 수 있어요.
   deeds:
     - label: { en: "Bob: a missing one", ko: "Bob: 없는 것" }
       at: 17s
+      after: 50ms
+      because:
+        en: Rights are checked before anything is looked up.
+        ko: 찾아보기 전에 권한부터 봐요.
       actions:
         - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/ghost }
     - label: { en: "Bob: a real one", ko: "Bob: 있는 것" }
       at: 18s
+      after: 50ms
+      because:
+        en: This one exists, but Forbidden does not tell Bob so.
+        ko: 이 시크릿은 있지만 Forbidden만 들은 Bob은 알 수 없어요.
       actions:
         - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/db }
     - label: { en: "You: a missing one", ko: "나: 없는 것" }
       at: 19s
+      after: 50ms
+      because:
+        en: Only someone who may read it hears NotFound.
+        ko: NotFound는 읽을 권한이 있어야 들을 수 있어요.
       actions:
         - { do: request, path: /api/v1/namespaces/team/secrets/ghost }

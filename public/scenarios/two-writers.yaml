@@ -91,8 +91,8 @@ lesson:
       - en: Bob scales it to five.
         ko: Bob이 다섯 개로 늘려요.
         when: { moment: bob-sends }
-      - en: Now the stored one is version {new}.
-        ko: 저장된 것은 이제 버전 {new:이에요/예요}.
+      - en: "The version jumps to {new}: it counts every change in the cluster."
+        ko: 버전은 클러스터의 모든 변경을 세니까 이제 {new:이에요/예요}.
         when: 19900ms
     noteRef: E6
   - stop: { moment: ann-sends }
@@ -171,4 +171,5 @@ closing:
   deeds:
     - label: { en: Go back and remove it, ko: 되돌아가서 지우기 }
       at: 20500ms
+      after: 2700ms
       actions: [{ do: edit, file: ann.yaml, patch: { metadata: { resourceVersion: null } } }]

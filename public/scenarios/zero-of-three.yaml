@@ -131,18 +131,18 @@ lesson:
   - stop: { moment: tried, plus: 300ms }
     show: [owner, chain, pods, warning, quota, needs]
     clauses:
-      - en: "Your team may use only so much: a quota."
-        ko: 우리 팀이 쓸 수 있는 양에는 쿼터가 있어요.
-      - en: So every pod must say what it needs.
-        ko: 그래서 파드마다 필요한 양을 적어야 해요.
+      - en: The quota has room, but must count CPU and memory.
+        ko: 쿼터는 남았지만 CPU와 메모리를 세야 해요.
+      - en: These pods do not say what they need.
+        ko: 이 파드에는 필요한 양이 안 적혀 있어요.
         when: { moment: tried, plus: 300ms }
     noteRef: C3
   - from: { moment: mend }
     through: [{ moment: one }]
     stop: { moment: three }
     clauses:
-      - en: You write it down.
-        ko: 적어 주면 돼요.
+      - en: You write CPU and memory requests into the Deployment.
+        ko: 디플로이먼트에 필요한 CPU와 메모리를 적어요.
         when: { moment: mended }
       - en: A new ReplicaSet starts three pods.
         ko: 새 레플리카셋이 파드 셋을 띄워요.
@@ -165,4 +165,5 @@ closing:
   deeds:
     - label: { en: Go back and delete it, ko: 되돌아가서 지우기 }
       at: 42s
+      after: 8s
       actions: [{ do: delete, object: resourcequota/rq-demo }]

@@ -363,6 +363,8 @@ const closing = v.strictObject({
         v.strictObject({
           label: bilingual,
           at: v.optional(v.nullable(duration), null),
+          after: v.optional(duration),
+          because: v.optional(bilingual),
           actions: v.pipe(
             v.array(action),
             v.minLength(1, 'a deed does something'),

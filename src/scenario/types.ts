@@ -151,6 +151,10 @@ export interface Closing {
   readonly deeds: readonly {
     readonly label: Bilingual;
     readonly at: Micros | null;
+    /** So long its result takes to show, and the rule is kept back. */
+    readonly after?: Micros | undefined;
+    /** In place of the closing's, where that would give away the other buttons. */
+    readonly because?: Bilingual | undefined;
     readonly actions: readonly Action[];
   }[];
   readonly facts: Readonly<Record<string, FactSpec>>;

@@ -4,7 +4,7 @@ import type { FigureProps, PanelProps, Size } from '../components/panel';
 import { select } from '../store/store';
 import { useAsked } from './asking';
 import { Drawing } from './Drawing';
-import { blend, drawMarks, type Mark, type Word } from './marks';
+import { blend, drawMarks, type Mark, word } from './marks';
 import { useOrrery, useOrreryState } from './orrery';
 
 /** A figure of a few objects as sheets with words on them. It is set twice, wide and narrow, and enlarged to its room. */
@@ -14,6 +14,9 @@ export interface Sheets {
   readonly caption: Readonly<Record<FigureProps['lang'], string>>;
   /** What stands in its panel while there is nothing to draw, and why. */
   readonly empty: Readonly<Record<FigureProps['lang'], readonly [string, why: string]>>;
+  /** The layers of its panel. */
+  readonly live: readonly string[];
+  /** Of all layers: `marksOf` leaves out those that are not shown. */
   readonly layout: (input: SheetInput) => Mark[];
 }
 
@@ -27,8 +30,8 @@ export const NARROW = { width: 358, height: 336, type: 14 };
 /** The lesson's sentence stays larger. */
 const LARGEST_TYPE = 22;
 
-export function word(text: string, x: number, y: number, size: number, look = ''): Word {
-  return { text, x, y, size, look };
+export function marksOf({ layout }: Sheets, input: SheetInput): Mark[] {
+  return layout(input).filter(({ layer }) => layer === '' || input.show.has(layer));
 }
 
 type Staged = Pick<
@@ -37,15 +40,15 @@ type Staged = Pick<
 >;
 
 /** On the paper whose words come out larger, in the middle of the room. */
-function staged({ layout }: Sheets, { instant, size, room, show, glide, lang, selection }: Staged) {
+function staged(sheets: Sheets, { instant, size, room, show, glide, lang, selection }: Staged) {
   const typeOn = ({ width, height, type }: typeof WIDE) =>
     Math.min(LARGEST_TYPE, type * Math.min(room.width / width, room.height / height));
   const isNarrow = typeOn(WIDE) < Math.min(16, typeOn(NARROW));
   const paper = isNarrow ? NARROW : WIDE;
   const scale = Math.max(0.25, typeOn(paper) / paper.type);
-  const from = layout({ instant, show: glide?.shown ?? show, lang, isNarrow });
+  const from = marksOf(sheets, { instant, show: glide?.shown ?? show, lang, isNarrow });
   const to = glide
-    ? layout({ instant: { ...instant, objects: glide.objects }, show, lang, isNarrow })
+    ? marksOf(sheets, { instant: { ...instant, objects: glide.objects }, show, lang, isNarrow })
     : from;
   const left = (room.x + room.width / 2) / scale - paper.width / 2;
   const top = (room.y + room.height / 2) / scale - paper.height / 2;
@@ -95,10 +98,9 @@ function vacancy({ empty }: Sheets, { lang, isNarrow }: SheetInput): Mark[] {
 const LINE = 24;
 
 /** The figure at the cursor of whichever branch. */
-export function SheetPanel(
-  props: PanelProps & { readonly sheets: Sheets; readonly show: ReadonlySet<string> },
-) {
-  const { sheets, show, instant: frame, side, variant } = props;
+export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
+  const { sheets, instant: frame, side, variant } = props;
+  const show = new Set(sheets.live);
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [selection, setSelection] = useState<string | null>(null);

@@ -64,6 +64,40 @@ export function wrapped(text: string, size: number, width: number, look = ''): s
   return lines;
 }
 
+export function word(text: string, x: number, y: number, size: number, look = ''): Word {
+  return { text, x, y, size, look };
+}
+
+/** A machine's message: as many of its lines as the room holds, `step` apart. */
+export function printed(text: string, room: Area, size: number, step: number, look = 'mono') {
+  const words = wrapped(text, size, room.width, look)
+    .slice(0, room.height / step)
+    .map((line, i) => word(line, room.x, room.y + (i + 0.5) * step, size, look));
+  return { words, height: words.length * step };
+}
+
+/** It points down or to the right. */
+export function arrow(
+  shaft: Area,
+  key: string,
+  layer: string,
+  span: readonly [number, number],
+): Mark[] {
+  const tip = { x: shaft.x + shaft.width, y: shaft.y + shaft.height };
+  const barbs = [-1, 1].map((side) =>
+    shaft.width === 0
+      ? { ...tip, width: 4 * side, height: -6 }
+      : { ...tip, width: -10, height: 6 * side },
+  );
+  return [shaft, ...barbs].map((line, i) => ({
+    ...line,
+    key: `${key} ${i}`,
+    look: 'line',
+    layer,
+    span,
+  }));
+}
+
 /** For the last row: small words grow as far as they touch nothing new, those of one kind alike. */
 export function enlarged(marks: readonly Mark[], room: Area): Mark[] {
   const own = marks.map((mark) => ({

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ruleAt } from '../../src/app/acting/branchTexts';
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import { fetchAnswers } from '../../src/components/list';
@@ -6,7 +7,7 @@ import type { History } from '../../src/player/history';
 import { resolveMoment } from '../../src/player/lesson';
 import { Runs } from '../../src/player/runs';
 import { sceneryOf } from '../../src/player/scene';
-import { NARROW, WIDE } from '../../src/ui/Sheets';
+import { marksOf, NARROW, WIDE } from '../../src/ui/Sheets';
 import { partsFor } from '../support/parts';
 import { SEEDS, SHIPPED, told } from './shipped';
 
@@ -18,14 +19,17 @@ const lesson = (id: string) =>
 
 /** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
 function pictureAt(history: History, at: number, layers?: readonly string[]): string {
-  const { sheets, LIVE } = history.input.scenario.figure === 'owners' ? owners : copies;
+  const { sheets } = history.input.scenario.figure === 'owners' ? owners : copies;
   const step = history.stepAt(at + 1);
   const moment = { history, at, step, world: history.worldAt(step) };
   const instant = { at, objects: new Map(sceneryOf(history, sheets.name, components)(moment)) };
   const [narrow = ''] = [NARROW, WIDE].map((paper) => {
-    const marks = sheets
-      .layout({ instant, show: new Set(layers ?? LIVE), lang: 'en', isNarrow: paper === NARROW })
-      .filter(({ via }) => via === undefined);
+    const marks = marksOf(sheets, {
+      instant,
+      show: new Set(layers ?? sheets.live),
+      lang: 'en',
+      isNarrow: paper === NARROW,
+    }).filter(({ via }) => via === undefined);
     expect(
       marks.filter(({ words, is, y, height }) => (words && !is) || y + height > paper.height),
     ).toEqual([]);
@@ -73,5 +77,17 @@ test.each(SEEDS)('zero-of-three keeps the reason until one has guessed, seed %i'
 test('zero-of-three waits for the next try when the quota has gone', () => {
   const after = taskOf('zero-of-three');
   expect(after(2)).toMatch(/0\/3 .* next try in \d s .* no pod ✕$/);
-  expect(after(17)).toContain('3/3 no requests');
+  expect(after(17)).toContain('3/3 CPU, memory: not stated');
+});
+
+test.each([
+  ['two-writers', /then lost/],
+  ['zero-of-three', /web-…/],
+])('%s tells the result of its task only when the picture has it', (id, result) => {
+  const scenario = lesson(id);
+  const { at, after = 0, actions } = scenario.closing?.deeds[0] ?? expect.fail('there is no task');
+  const input = { scenario, seed: 42, actions: actions.map((action) => ({ at: at ?? 0, action })) };
+  expect(ruleAt(input, (at ?? 0) + after - 1)).toBeNull();
+  expect(ruleAt(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
+  expect(taskOf(id)(after / 1e6)).toMatch(result);
 });

@@ -2,7 +2,7 @@ import { tellAction } from '../../components/list';
 import { ownDeeds } from '../../store/store';
 import { useAnswer, useBranch } from '../../ui/asking';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { buttonsOf, endsWithButton, tellDone, texts } from './branchTexts';
+import { buttonsOf, endsWithButton, ruleAt, tellDone, texts } from './branchTexts';
 
 /** In place of the lesson's sentence: what the viewer did, what that keeps from happening, and the way back. */
 export default function OwnRun() {
@@ -11,7 +11,11 @@ export default function OwnRun() {
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
   const buttons = useOrreryState(buttonsOf);
-  const because = useOrreryState(endsWithButton) && run?.input.scenario.closing?.because?.[lang];
+  const because = useOrreryState(({ instant, run }) => run && ruleAt(run.input, instant.at))?.[
+    lang
+  ];
+  // A task is meant to replace the lesson's ending; a list of that ending would read as its result.
+  const isTask = useOrreryState(endsWithButton);
   const key = `${useBranch()} ${JSON.stringify(run?.input.actions)}`;
   const missed = useAnswer('missed', run?.isComplete === true ? {} : null, key) ?? [];
   const done = ownDeeds({ run, branches }).map(({ action }) => action);
@@ -23,7 +27,9 @@ export default function OwnRun() {
         {because && ` ${because}`}
       </p>
       <p>
-        {missed.length > 0 && words.missed(missed.map((one) => tellAction(one, lang)).join(', '))}{' '}
+        {!isTask &&
+          missed.length > 0 &&
+          words.missed(missed.map((one) => tellAction(one, lang)).join(', '))}{' '}
         <button type="button" className="btn" onClick={() => void session.leaveOwnRun()}>
           {words.back}
         </button>

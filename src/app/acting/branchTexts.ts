@@ -1,7 +1,7 @@
 import { withParticle } from '../../components/korean';
 import { type Action, tellActions } from '../../components/list';
 import { canonicalJson, isSameJson } from '../../kernel/json';
-import type { Scenario, UserAction } from '../../scenario/types';
+import type { RunInput, Scenario, UserAction } from '../../scenario/types';
 import type { Branch, Deed } from '../../store/branches';
 import type { State } from '../../store/store';
 import type { Lang } from '../../store/view';
@@ -121,6 +121,14 @@ export function buttonsOf({ run }: State): Buttons {
 export function endsWithButton(state: State): boolean {
   const last = state.run?.input.actions.at(-1)?.action;
   return buttonsOf(state)?.some(({ actions }) => isSameJson(actions.at(-1), last)) === true;
+}
+
+/** The rule behind the button that was pressed last, once its result can be seen. */
+export function ruleAt({ scenario: { closing, until }, actions }: RunInput, now: number) {
+  const last = actions.at(-1);
+  const button = closing?.deeds.find((one) => isSameJson(one.actions.at(-1), last?.action));
+  if (!last || !button || now < Math.min(until, last.at + (button.after ?? 0))) return null;
+  return button.because ?? closing?.because ?? null;
 }
 
 /** What a button did goes by the button's words: whoever let a node join has not heard of `restart`. */

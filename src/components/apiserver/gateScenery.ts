@@ -19,8 +19,6 @@ export interface GateView {
   readonly state: 'serving' | 'starting' | 'down';
   /** Why it does not start; '' = it does. */
   readonly failure: string;
-  /** How many servers run. */
-  readonly running: number;
   readonly flags: Flags;
   /** Flags that were changed last, until a request is sent. */
   readonly turned: readonly string[];
@@ -76,8 +74,7 @@ const restartsOf = runIndex(
 );
 
 export function gateOf(moment: Moment): GateView | null {
-  const servers = serversIn(moment.world);
-  const [server] = servers;
+  const [server] = serversIn(moment.world);
   if (server === undefined) return null;
   const { machine, status, failure, cache } = server;
   const id = `apiserver/${server.name}`;
@@ -97,7 +94,6 @@ export function gateOf(moment: Moment): GateView | null {
     id,
     state: status !== 'running' ? 'down' : server.isServing ? 'serving' : 'starting',
     failure: failure?.why ?? '',
-    running: servers.filter((one) => one.status === 'running').length,
     flags: machine.flags,
     turned: request === undefined ? (restart?.names ?? []) : [],
     tokens: tokensOf(server),

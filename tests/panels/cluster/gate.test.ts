@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sharesOf } from '../../../src/app/lesson/room';
 import { gateOf } from '../../../src/components/apiserver/gateScenery';
-import { layoutGate } from '../../../src/components/apiserver/page/gate/gateLayout';
+import { layoutGate, scaleIn } from '../../../src/components/apiserver/page/gate/gateLayout';
 import { texts } from '../../../src/components/apiserver/page/gate/gateTexts';
 import { requestOf } from '../../../src/components/apiserver/page/gate/WhatIfForm';
 import {
@@ -12,6 +12,7 @@ import {
 import type { Moment } from '../../../src/components/contract';
 import type { Action } from '../../../src/components/list';
 import type { History } from '../../../src/player/history';
+import { resolveMoment } from '../../../src/player/lesson';
 import { SHIPPED, told } from '../../scenario/shipped';
 
 const [rejected, options] = ['rejected', 'options'].map(
@@ -43,7 +44,7 @@ const stepOf = (passage: Passage | null, name: string) =>
 /** The stations' first letters (passed, idle, stopped, ahead), and all that is written. */
 function picture(moment: Moment, next: { moment: Moment; share: number } | null = null) {
   const size = { width: 1366, height: 528 };
-  const show = new Set(['stations', 'request', 'rights', 'quota', 'names']);
+  const show = new Set(['stations', 'request', 'rights', 'quota', 'names', 'filled']);
   const gate = (at: Moment) => gateOf(at) ?? expect.fail('no server');
   const { things } = layoutGate({
     ...{ size, show, ever: show, selection: null, texts: texts.en },
@@ -59,12 +60,12 @@ function picture(moment: Moment, next: { moment: Moment; share: number } | null 
 
 describe('the five stations', () => {
   test.each([
-    [10.5, 'saaaa', '401 Unauthorized'],
-    [11.5, 'psaaa', 'User "Bob" cannot create'],
-    [12.5, 'ppsaa', 'quota: 1 of 1 pods'],
-    [13.5, 'pppsa', 'exceeded quota: q'],
-    [15.5, 'pppps', '409 AlreadyExists'],
-    [16.5, 'ppppp', '201 Created'],
+    [10.5, 'saaaaa', '401 Unauthorized'],
+    [11.5, 'psaaaa', 'User "Bob" cannot create'],
+    [12.5, 'pppsaa', 'quota: 1 of 1 pods'],
+    [13.5, 'ppppsa', 'exceeded quota: q'],
+    [15.5, 'ppppps', '409 AlreadyExists'],
+    [16.5, 'pppppp', '201 Created'],
   ])('stand at %d s as %s', (seconds, fates, said) => {
     expect(picture(momentOf(rejected, seconds))).toEqual({
       fates,
@@ -74,18 +75,46 @@ describe('the five stations', () => {
 
   test('tell nothing before the request has come to them', () => {
     const [sent, moment] = [momentOf(rejected, 13), momentOf(rejected, 13.5)];
-    expect(picture(sent).fates).toBe('aaaaa');
+    expect(picture(sent).fates).toBe('aaaaaa');
     expect(picture(sent, { moment, share: 0.6 })).toEqual({
-      fates: 'ppaaa',
+      fates: 'ppaaaa',
       said: expect.not.stringContaining('403'),
     });
   });
 
+  test('show what was stored, and what a plugin has set', () => {
+    const stop = rejected.input.scenario.lesson.at(-2)?.stop ?? expect.fail('no step');
+    expect(
+      picture(momentOf(rejected, (resolveMoment(rejected, stop)?.at ?? 0) / 1e6)).said,
+    ).toMatch(/2 of 5 pods .* stored: shop, web .* serviceAccountName: default/);
+    expect(picture(momentOf(options, 25.5)).said).toContain('imagePullPolicy: Always');
+  });
+
+  test.each([
+    [652, 170],
+    [976, 400],
+    [358, 340],
+  ])('stay in a room of %i by %i', (width, height) => {
+    for (const [layer, seconds] of [
+      ['switches', 5],
+      ['allow-privileged', 5.5],
+    ] as const) {
+      const show = new Set(['stations', 'request', layer]);
+      const scale = scaleIn({ x: 0, y: 0, width, height }, show);
+      const room = { x: 0, y: 0, width: width / scale, height: height / scale };
+      const { things } = layoutGate({
+        ...{ size: room, room, show, ever: show, selection: null, next: null, texts: texts.en },
+        gate: gateOf(momentOf(options, seconds)) ?? expect.fail('no server'),
+      });
+      expect(things.filter((one) => one.y + one.height > room.height)).toEqual([]);
+    }
+  });
+
   test('do not tell Bob which secret exists', () => {
     expect(deedsOf(rejected).map((deed) => picture(doing(rejected, deed)).fates)).toEqual([
-      'psaaa',
-      'psaaa',
-      'ppiis',
+      'psaaaa',
+      'psaaaa',
+      'ppiiis',
     ]);
   });
 

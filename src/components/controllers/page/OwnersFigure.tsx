@@ -1,5 +1,5 @@
 import { termOfKind } from '../../../ui/glossary';
-import { type Area, fitted, type Mark, wrapped } from '../../../ui/marks';
+import { type Area, arrow, fitted, type Mark, printed, word } from '../../../ui/marks';
 import {
   NARROW,
   SheetFigure,
@@ -7,7 +7,6 @@ import {
   SheetPanel,
   type Sheets,
   WIDE,
-  word,
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../panel';
 import type { OwnersView } from '../inquiries';
@@ -20,6 +19,7 @@ export const sheets: Sheets = {
     en: ['Nobody wants pods now.', 'Apply a Deployment, and its chain is drawn here.'],
     ko: ['지금은 파드를 원하는 쪽이 없어요.', '디플로이먼트를 적용하면 여기에 그려져요.'],
   },
+  live: ['owner', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs'],
   layout,
 };
 
@@ -27,10 +27,8 @@ export default function OwnersFigure(props: FigureProps) {
   return <SheetFigure {...props} sheets={sheets} />;
 }
 
-export const LIVE = new Set(['owner', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs']);
-
 export function OwnersPanel(props: PanelProps) {
-  return <SheetPanel {...props} sheets={sheets} show={LIVE} />;
+  return <SheetPanel {...props} sheets={sheets} />;
 }
 
 interface Setting extends SheetInput {
@@ -75,12 +73,12 @@ function layout(input: SheetInput): Mark[] {
   const links = stations.slice(1).map((to, i) => between(setting, stations[i] ?? to, to));
   return [
     ...links.flatMap((link, i) =>
-      i === owners.length && show.has('pods') ? [] : arrow(link, `link ${i}`),
+      i === owners.length && show.has('pods') ? [] : arrow(link, `link ${i}`, 'chain', LATE),
     ),
     ...owners.flatMap((owner, i) => ownerMarks(setting, owner, i, places)),
     ...(show.has('pods') ? podMarks(setting, places) : unopened(setting, places)),
     ...quotaMarks(setting, places, links.at(-2) as Area), // it leads to the pods
-  ].filter(({ layer }) => show.has(layer));
+  ];
 }
 
 function across({ show }: Setting, owners: readonly Owner[]): Places {
@@ -137,22 +135,6 @@ function between({ isNarrow }: Setting, from: Area, to: Area, inset = 20): Area 
     : { x, y: y - from.height / 2, width: to.x - x, height: 0 };
 }
 
-function arrow(shaft: Area, key: string, layer = 'chain'): Mark[] {
-  const tip = { x: shaft.x + shaft.width, y: shaft.y + shaft.height };
-  const barbs = [-1, 1].map((side) =>
-    shaft.width === 0
-      ? { ...tip, width: 4 * side, height: -6 }
-      : { ...tip, width: -10, height: 6 * side },
-  );
-  return [shaft, ...barbs].map((line, i) => ({
-    ...line,
-    key: `${key} ${i}`,
-    look: 'line',
-    layer,
-    span: LATE,
-  }));
-}
-
 /** What is new waits until the first owner has made room for it. */
 const LATE = [0.7, 1] as const;
 
@@ -167,11 +149,12 @@ function noteOf({ show, view, say, instant, type, small }: Setting, owner: Owner
     isWarning && show.has('retry') && retryAt !== null
       ? ` · ${say.retry(Math.max(0, Math.ceil((retryAt - instant.at) / SECOND)))}`
       : '';
-  const lines = wrapped(said.message, small, width, 'mono').slice(0, 4);
-  const head = 1.6 * type;
+  const [head, step] = [1.6 * type, small * LEADING];
+  const room = { x: 0, y: head, width, height: 4 * step };
+  const message = printed(said.message, room, small, step, isWarning ? 'mono' : 'mono quiet');
   return {
     layer,
-    height: head + lines.length * small * LEADING,
+    height: head + message.height,
     is: {
       entity: `event-of-${owner.type}`,
       label: say.said(`kubectl describe ${owner.type.toLowerCase()} ${owner.name}`, said.count),
@@ -184,9 +167,7 @@ function noteOf({ show, view, say, instant, type, small }: Setting, owner: Owner
         type,
         isWarning ? 'strong no' : 'strong',
       ),
-      ...lines.map((text, i) =>
-        word(text, 0, head + (i + 0.5) * small * LEADING, small, isWarning ? 'mono' : 'mono quiet'),
-      ),
+      ...message.words,
     ],
   };
 }
@@ -307,7 +288,7 @@ function podMarks(setting: Setting, places: Places): Mark[] {
       look: 'leaf',
       is: { entity: `host-${i}`, label: say.hosts(node, name) },
     };
-    return [own, host, ...arrow(between(setting, own, host, own.width / 2), id, 'pods')];
+    return [own, host, ...arrow(between(setting, own, host, own.width / 2), id, 'pods', LATE)];
   }).flat();
 }
 
@@ -400,7 +381,7 @@ export const texts = {
     of: (used: string, hard: string) => `${used} of ${hard}`,
     limits: (name: string) =>
       `${name} limits the sum over this namespace. A pod that leaves out the CPU or memory it counts is refused, however much is free.`,
-    noNeeds: 'no requests',
+    noNeeds: 'CPU, memory: not stated',
   },
   ko: {
     owner: (name: string, ready: number, wanted: number) =>
@@ -422,6 +403,6 @@ export const texts = {
     of: (used: string, hard: string) => `${used} / ${hard}`,
     limits: (name: string) =>
       `${name} 쿼터는 네임스페이스의 합계를 제한해요. 쿼터가 세는 CPU나 메모리를 적지 않은 파드는 여유가 있어도 거절해요.`,
-    noNeeds: 'request 없음',
+    noNeeds: 'CPU, 메모리: 안 적음',
   },
 };

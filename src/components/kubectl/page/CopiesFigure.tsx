@@ -1,5 +1,5 @@
 import { termOfKind } from '../../../ui/glossary';
-import { type Area, fitted, type Mark, type Word, wrapped } from '../../../ui/marks';
+import { type Area, fitted, type Mark, printed, type Word, word } from '../../../ui/marks';
 import {
   NARROW,
   SheetFigure,
@@ -7,7 +7,6 @@ import {
   SheetPanel,
   type Sheets,
   WIDE,
-  word,
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../panel';
 import type { CopiesView, Copy, Lines } from '../inquiries';
@@ -19,6 +18,7 @@ export const sheets: Sheets = {
     en: ['Nobody has read a copy yet.', 'A scenario reads one with the verb save.'],
     ko: ['아직 아무도 사본을 읽지 않았어요.', '시나리오의 save 동작으로 읽어요.'],
   },
+  live: ['stored', 'copies', 'answers'],
   layout,
 };
 
@@ -26,10 +26,8 @@ export default function CopiesFigure(props: FigureProps) {
   return <SheetFigure {...props} sheets={sheets} />;
 }
 
-export const LIVE = new Set(['stored', 'copies', 'answers']);
-
 export function CopiesPanel(props: PanelProps) {
-  return <SheetPanel {...props} sheets={sheets} show={LIVE} />;
+  return <SheetPanel {...props} sheets={sheets} />;
 }
 
 /** Side by side, equal fields stand on one line. `wires` lead from each copy to what is stored. */
@@ -84,7 +82,7 @@ interface Setting {
   readonly fields: readonly string[];
 }
 
-function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
+function layout({ instant, lang, isNarrow }: SheetInput): Mark[] {
   const view = instant.objects.get('copies');
   if (view?.kind !== 'copies') return [];
   const form = isNarrow ? IN_A_TRIANGLE : IN_A_ROW;
@@ -105,7 +103,7 @@ function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
     ...copies,
     ...storedMarks(setting, termOfKind(view.id)?.name[lang] ?? view.type),
     ...messageMarks(setting),
-  ].filter(({ layer }) => show.has(layer));
+  ];
 }
 
 /** `Ann` of `ann.yaml`. */
@@ -311,22 +309,18 @@ function messageMarks({ form, say, view }: Setting): Mark[] {
   const { paper, small, pad } = form;
   const y = (form.copies[0]?.y ?? 0) + form.sheet.height + 2.1 * paper.type;
   const step = small * (paper === WIDE ? 1.5 : 1.25);
-  const lines = wrapped(message, small, paper.width - pad, 'mono').slice(
-    0,
-    (paper.height - y) / step,
-  );
+  const room = { x: pad, y: 0, width: paper.width - pad, height: paper.height - y };
   return [
     {
       key: 'message',
       x: 0,
       y,
       width: paper.width,
-      height: lines.length * step,
       look: 'plain',
       layer: 'answers',
       span: [0.8, 1],
       is: { entity: 'message', label: say.message },
-      words: lines.map((text, i) => word(text, pad, (i + 0.5) * step, small, 'mono')),
+      ...printed(message, room, small, step),
     },
   ];
 }

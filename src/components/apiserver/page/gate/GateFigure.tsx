@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
 import { useOrreryState } from '../../../../ui/orrery';
-import type { FigureProps, PanelProps } from '../../../panel';
+import type { FigureProps, PanelProps, Size } from '../../../panel';
 import { drawCluster } from '../drawCluster';
-import { layoutGate } from './gateLayout';
-import { texts } from './gateTexts';
+import { layoutGate, scaleIn } from './gateLayout';
+import { SWITCHES, texts } from './gateTexts';
 
 /** The request pipeline as a lesson's picture. */
 export default function GateFigure(props: FigureProps) {
@@ -15,22 +15,26 @@ export default function GateFigure(props: FigureProps) {
   const [gate, coming] = [instant.objects.get('gate'), glide?.objects.get('gate')];
   if (gate?.kind !== 'gate') return null;
   const next = coming?.kind === 'gate' ? { gate: coming, share: glide?.share ?? 0 } : null;
+  const scale = scaleIn(props.room, ever);
+  const onPaper = ({ width, height }: Size) => ({ width: width / scale, height: height / scale });
+  const room = { ...onPaper(props.room), x: props.room.x / scale, y: props.room.y / scale };
+  const size = onPaper(props.size);
   return (
     <div className={`cluster-map gate-map story ${variant}`}>
       <Drawing
         className="cluster-drawing"
         caption={texts[lang].caption}
-        marks={layoutGate({ ...props, gate, ever, next, texts: texts[lang] })}
+        marks={layoutGate({ ...props, size, room, gate, ever, next, texts: texts[lang] })}
         draw={drawCluster}
-        scale={1}
+        scale={scale}
         onSelect={onSelect}
       />
     </div>
   );
 }
 
-/** Those that point at one switch belong to their sentence. */
-const LASTING = ['rights', 'quota', 'names', 'switches', 'file'];
+/** The others belong to their sentence. */
+const LASTING = ['rights', 'quota', 'names', 'file', ...SWITCHES];
 /** With less room than this it is drawn smaller. */
 const LEAST = { width: 980, height: 420 };
 /** For what a mark says when it is clicked. */
@@ -46,11 +50,11 @@ export function GatePicture({ size, side, variant }: PanelProps) {
   const last = lesson?.at(-1)?.scene?.show ?? [];
   const show = new Set(['stations', 'request', ...last.filter((one) => LASTING.includes(one))]);
   const isNarrow = size.width < 620;
-  const height = variant === 'article' ? 370 : size.height - LINE;
+  const height = variant === 'article' ? 404 : size.height - LINE;
   const scale = Math.max(
     0.5,
     isNarrow
-      ? Math.min(1, height / 370)
+      ? Math.min(1, height / 404)
       : Math.min(1, size.width / LEAST.width, height / LEAST.height),
   );
   const paper = {

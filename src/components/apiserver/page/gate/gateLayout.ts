@@ -11,12 +11,11 @@ import {
   type Thing,
   type Wire,
   type Word,
-  widthOf,
   withSelection,
 } from '../clusterMarks';
 import { type GateTexts, SWITCHES, verdictOf } from './gateTexts';
 
-/** The pipeline as a lesson tells it: who asks, five stations inside the API server, and its answer under them. */
+/** The pipeline as a lesson tells it: who asks, the stations in the API server and etcd, and the answer under them. */
 
 interface GateInput extends Pick<FigureProps, 'size' | 'room' | 'show' | 'selection'> {
   readonly gate: GateView;
@@ -26,12 +25,20 @@ interface GateInput extends Pick<FigureProps, 'size' | 'room' | 'show' | 'select
   readonly texts: GateTexts;
 }
 
-const STATIONS = ['authentication', 'authorization', 'validation', 'admission', 'storage'] as const;
+const STATIONS = [
+  'authentication',
+  'authorization',
+  'mutation',
+  'validation',
+  'admission',
+  'storage',
+] as const;
 type Station = (typeof STATIONS)[number];
 
 export function layoutGate(input: GateInput): ClusterMarks {
   const { size, show, gate, next, selection } = input;
   const plan = planOf(input);
+  const hasWay = show.has('stations');
   const here = show.has('request') ? gate.passage : null;
   const coming = here !== null && next?.gate.passage?.id === here.id ? next : null;
   const passage = coming?.gate.passage ?? here;
@@ -43,10 +50,13 @@ export function layoutGate(input: GateInput): ClusterMarks {
   const wires: Wire[] = STATIONS.map((_, i) => {
     const [from, to] = [plan.at(i), plan.at(i + 1)];
     const look = reach >= i + 1 - SHORT ? 'rail gone' : 'rail';
-    if (i === 0 && here === null) return { look, path: '' };
+    if (!hasWay || (i === 0 && here === null)) return { look, path: '' };
     return {
       look,
-      path: pathOf([along(plan, from, i === 0 ? 0 : plan.radius), along(plan, to, -plan.radius)]),
+      path: pathOf([
+        along(plan, from, i === 0 ? 0 : plan.radiusAt(i)),
+        along(plan, to, -plan.radiusAt(i + 1)),
+      ]),
     };
   });
   const hasFile = show.has('file');
@@ -57,10 +67,10 @@ export function layoutGate(input: GateInput): ClusterMarks {
     });
   const things = [
     serverOf(input, plan),
-    ...(show.has('switches') ? switchesOf(input, plan) : []),
+    ...switchesOf(input, plan),
     ...(hasFile ? [fileOf(input, plan)] : []),
     ...(here === null ? [] : [senderOf(input, plan, here)]),
-    ...stations,
+    ...(hasWay ? [storeOf(input, plan), ...stations] : []),
     ...answerOf(input, plan, here),
   ];
   return {
@@ -72,63 +82,114 @@ export function layoutGate(input: GateInput): ClusterMarks {
   };
 }
 
-/** Where everything stands, all through a lesson. */
+/** Type and heights: `head` above the server, the `way` with and without notes, the `foot` for the answer. */
+const FORMS = {
+  large: {
+    type: { name: 20, small: 14, note: 17, verdict: 28, said: 17 },
+    ...{ radius: 20, card: 200, head: 36, row: 50, single: 80, way: 140, noted: 216, foot: 112 },
+  },
+  small: {
+    type: { name: 14, small: 12, note: 12, verdict: 20, said: 14 },
+    ...{ radius: 14, card: 168, head: 26, row: 34, single: 52, way: 96, noted: 148, foot: 84 },
+  },
+  narrow: {
+    type: { name: 14, small: 12, note: 12, verdict: 17, said: 12 },
+    ...{ radius: 10, card: 0, head: 80, row: 31, single: 48, way: 188, noted: 188, foot: 78 },
+  },
+};
+const NARROW = 620;
+/** Shares of the width: each station has as much as its words need. */
+const ACROSS = { stations: [0.09, 0.235, 0.365, 0.51, 0.695, 0.91], server: 0.805, store: 0.82 };
+/** On a phone, pixels from where the way begins. */
+const DOWN = { stations: [17, 48, 75, 102, 133, 172], server: 150, store: 156 };
+
+/** In less room than its smallest form needs it is drawn smaller, so that nothing lies under the answers. */
+export function scaleIn({ width, height }: Area, ever: ReadonlySet<string>): number {
+  const isNarrow = width < NARROW;
+  const { head, single, way, noted, foot } = isNarrow ? FORMS.narrow : FORMS.small;
+  const need = head + (hasSwitches(ever) ? single + way : noted) + foot + 12;
+  return Math.max(0.5, Math.min(1, height / need, isNarrow ? 1 : width / 760));
+}
+
+function hasSwitches(layers: ReadonlySet<string>): boolean {
+  return ['switches', ...SWITCHES].some((name) => layers.has(name));
+}
+
+/** All of them, or the one that was turned a moment ago, or the one that is spoken of. */
+function switchesIn({ show, gate }: GateInput) {
+  if (show.has('switches')) return SWITCHES;
+  const named = SWITCHES.find((name) => show.has(name));
+  return named ? [SWITCHES.find((name) => gate.turned.includes(name)) ?? named] : [];
+}
+
+/** Where everything stands. */
 type Plan = ReturnType<typeof planOf>;
 
-function planOf({ room, ever }: GateInput) {
-  const isNarrow = room.width < 620;
-  const isLarge = room.width >= 940;
-  const hasSwitches = ever.has('switches');
-  const isUpright = isNarrow && !hasSwitches;
-  const type = isLarge
-    ? { name: 20, small: 14, note: 17, verdict: 28, said: 17 }
-    : { name: 14, small: 12, note: 12, verdict: isNarrow ? 17 : 20, said: isNarrow ? 12 : 14 };
-  const radius = isLarge ? 20 : isNarrow ? 11 : 14;
-  const card = isLarge ? 200 : 168;
-  const x = room.x + (isNarrow ? 0 : card + (isLarge ? 40 : 24));
+function planOf(input: GateInput) {
+  const { room, ever, show } = input;
+  const isNarrow = room.width < NARROW;
+  const isLarge = room.width >= 940 && room.height >= 396;
+  const form = FORMS[isNarrow ? 'narrow' : isLarge ? 'large' : 'small'];
+  const { type, radius, card } = form;
+  const [hasWay, hasAll] = [show.has('stations'), show.has('switches')];
+  const x = room.x + (isNarrow || !hasWay ? 0 : card + 24);
   const width = room.x + room.width - x;
-  const columns = width >= 730 ? 3 : 2;
-  const row = isNarrow ? 29 : 46;
-  const board = hasSwitches ? Math.ceil(SWITCHES.length / columns) * row + (isNarrow ? 2 : 10) : 0;
-  const way = isNarrow ? (isUpright ? 172 : 62) : hasSwitches ? 112 : 216;
-  const [head, foot] = isNarrow ? [80, 78] : [36, 112];
+  const names = switchesIn(input);
+  const columns = hasAll && (hasWay || !isNarrow) ? 2 : 1;
+  const rows = Math.ceil(names.length / columns);
+  const head = hasWay ? form.head : FORMS.large.head;
+  const alone = Math.min(84, (room.height - head - 24) / rows);
+  const row = hasWay ? (hasAll ? form.row : form.single) : alone;
+  const pad = isLarge ? 10 : 4;
+  const board = rows === 0 ? 0 : rows * row + pad;
+  const way = hasWay ? (hasSwitches(ever) ? form.way : form.noted) : pad - 3;
+  // All switches take the room of the answer: they are for before there is one.
+  const foot = hasAll ? 0 : form.foot;
   const top = room.y + Math.max(4, (room.height - head - board - way - foot) / 2);
-  const server = { x, y: top + head, width, height: board + way };
-  const rail = server.y + board + (isNarrow ? 46 : hasSwitches ? 72 : 112);
-  const pitch = isUpright ? 32 : (width - (isNarrow ? 20 : 32)) / STATIONS.length;
+  const whole = { x, y: top + head, width, height: board + way };
+  const start = whole.y + board;
+  const rail = start + form.way - radius * 1.6;
+  const own = isNarrow ? { height: board + DOWN.server } : { width: width * ACROSS.server };
+  const server = hasWay ? { ...whole, ...own } : whole;
+  const store = isNarrow
+    ? { x, y: start + DOWN.store, width, height: way - DOWN.store }
+    : { x: x + width * ACROSS.store, y: start, width: width * (1 - ACROSS.store), height: way };
   const half = width / 2 - 4;
+  const tall = isLarge ? 108 : 92;
   const sender = isNarrow
-    ? { x, y: top, width: ever.has('file') ? half : width, height: 58 }
-    : { x: room.x, y: rail - 54, width: card, height: 108 };
-  /** 0 = where a request sets out, 1 to 5 the stations. */
+    ? { x, y: top, width: show.has('file') ? half : width, height: 58 }
+    : { x: room.x, y: Math.min(rail + tall / 2, start + way) - tall, width: card, height: tall };
+  /** 0 = where a request sets out, then the stations, then where it comes to rest. */
   function at(place: number): Point {
-    if (isUpright)
+    if (!isNarrow)
       return {
-        x: x + 30,
-        y: place === 0 ? top + sender.height : server.y + (place - 0.35) * pitch,
+        x: place === 0 ? room.x + card : x + width * (ACROSS.stations[place - 1] ?? 1.04),
+        y: rail,
       };
-    const start = isNarrow ? x : room.x + card;
-    return { x: place === 0 ? start : x + 10 + (place - 0.5) * pitch, y: rail };
+    const first = board === 0 ? top + sender.height : start;
+    return { x: x + 30, y: place === 0 ? first : start + (DOWN.stations[place - 1] ?? way + 14) };
   }
-  const inset = isNarrow ? STRIPE : 14;
+  const radiusAt = (place: number) => (STATIONS[place - 1] === 'mutation' ? radius * 0.55 : radius);
+  const inset = STRIPE + (isNarrow && columns > 1 ? 0 : pad);
   return {
-    ...{ isNarrow, isUpright, hasSwitches, type, radius, pitch, server, sender, at },
+    ...{ isNarrow, type, radius, radiusAt, server, store, sender, at },
     switches: {
       x: x + inset,
-      y: server.y + (isNarrow ? 2 : 10),
-      width: width - 2 * inset,
+      y: whole.y + pad,
+      width: server.width - 2 * inset,
+      names,
       columns,
       row,
     },
     file: isNarrow
       ? { ...sender, x: x + half + 8 }
-      : { x: room.x, y: server.y, width: card, height: 88 },
-    answer: { x, y: server.y + server.height + (isNarrow ? 4 : 14), width },
+      : { x: room.x, y: isLarge ? whole.y : top, width: card, height: tall - 20 },
+    answer: { x, y: start + way + pad, width },
   };
 }
 
-function along({ isUpright }: Plan, { x, y }: Point, by: number): Point {
-  return isUpright ? { x, y: y + by } : { x: x + by, y };
+function along({ isNarrow }: Plan, { x, y }: Point, by: number): Point {
+  return isNarrow ? { x, y: y + by } : { x: x + by, y };
 }
 
 /** The station that stands for the stage at which a request is, or was answered. */
@@ -143,6 +204,8 @@ function stationAt({ stage, refuser }: Passage): Station {
     case 'fairness':
     case 'authorization':
       return 'authorization';
+    case 'mutation':
+      return refuser === '' ? 'validation' : 'mutation';
     case 'admission':
       return 'admission';
     case 'storage':
@@ -154,7 +217,7 @@ function stationAt({ stage, refuser }: Passage): Station {
 }
 
 /** A request halts before the station that holds it, by this share of the way between two. */
-const SHORT = 0.32;
+const SHORT = 0.36;
 
 function isServed({ answer }: Passage): boolean {
   return answer !== null && answer.code < 400;
@@ -182,8 +245,9 @@ function stepAt(passage: Passage | null, station: Station) {
 
 function stationOf(input: GateInput, plan: Plan, station: Station, passage: Passage | null): Thing {
   const { texts } = input;
-  const { radius, type, pitch, server } = plan;
-  const { x, y } = plan.at(STATIONS.indexOf(station) + 1);
+  const { type, server } = plan;
+  const place = STATIONS.indexOf(station) + 1;
+  const [{ x, y }, radius] = [plan.at(place), plan.radiusAt(place)];
   const fate = fateAt(passage, station);
   const step = stepAt(passage, station);
   const [usual = '', term = ''] = texts.stations[station];
@@ -191,34 +255,38 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
     station === 'storage' && (passage?.verb ?? 'create') !== 'create' ? texts.isThere : usual;
   const notes = notesAt(input, station);
   const middle = { x, anchor: 'middle' } as const;
-  let words: Word[];
-  if (plan.isUpright)
-    words = [
-      ...rowsOf([title], { x: x + 24, y: y + 6 }, 17, 'name'),
-      ...rowsOf(
-        notes,
-        { x: server.x + server.width - 16, y: y + 13 - notes.length * 8, anchor: 'end' },
-        type.small,
-        'detail',
-      ),
-    ];
-  else if (plan.isNarrow) {
-    const lines = widthOf(title, 12) > pitch - 4 ? title.split(/ (?=\S+$)/) : [title];
-    words = rowsOf(lines, { ...middle, y: y - 3 - lines.length * 13 }, 12, 'name', 13);
-  } else if (plan.hasSwitches)
-    words = rowsOf([title], { ...middle, y: y - radius - 14 }, type.name, 'name');
-  else
-    words = [
-      ...rowsOf([title], { ...middle, y: y - radius - 40 }, type.name, 'name'),
-      ...rowsOf([term], { ...middle, y: y - radius - 18 }, type.small, 'detail'),
-      ...rowsOf(notes, { ...middle, y: y + radius + 30 }, type.note, 'detail'),
-    ];
+  const tone = station === 'mutation' ? 'detail' : 'name';
+  const tight = Math.min(1, server.width / (33 * type.name));
+  const top = y - plan.radius - type.small * 3.4;
+  // Upright there is one place for both, and etcd has no other for its name.
+  const beside = notes.length === 0 || station === 'storage' ? [term, ...notes] : notes;
+  const right = {
+    x: server.x + server.width - 16,
+    y: y + 11 - beside.length * 7,
+    anchor: 'end',
+  } as const;
+  const words = plan.isNarrow
+    ? [
+        ...rowsOf([title], { x: x + 24, y: y + 6 }, 17, tone),
+        ...rowsOf(beside, right, type.small, 'detail', 14),
+      ]
+    : [
+        ...rowsOf([title], { ...middle, y: top }, type.name * tight, tone),
+        ...rowsOf(
+          station === 'storage' ? [] : term.split(/ (?=[a-z])/),
+          { ...middle, y: top + type.small * 1.5 },
+          type.small,
+          'detail',
+          type.small * 1.15,
+        ),
+        ...rowsOf(notes, { ...middle, y: y + radius * 2.5 }, type.note * tight, 'detail'),
+      ];
   const why = fate === 'ahead' ? [] : (step?.facts.slice(0, 1) ?? []);
   return {
     ...{ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
     id: `station-${station}`,
     layer: 'stations',
-    look: `station is-${fate}`,
+    look: `station is-${fate}${station === 'mutation' && input.show.has('filled') ? ' meant' : ''}`,
     radius: fate === 'stopped' ? radius / 4 : radius,
     trim: signOf(fate, { x, y }, radius * 0.4),
     label: [
@@ -254,7 +322,7 @@ function capsuleOf(plan: Plan, reach: number, { answer }: Passage): Thing {
   const [from, to] = [plan.at(whole), plan.at(whole + 1)];
   const r = plan.isNarrow ? 5 : plan.radius / 2;
   // Upright, the stations stand so close that it fits only halfway between two.
-  const share = plan.isUpright && answer !== null ? 0.5 : reach - whole;
+  const share = plan.isNarrow && answer !== null ? 0.5 : reach - whole;
   const { x, y } = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
   return {
     ...{ x: x - r, y: y - r, width: 2 * r, height: 2 * r, radius: r },
@@ -265,13 +333,11 @@ function capsuleOf(plan: Plan, reach: number, { answer }: Passage): Thing {
 }
 
 function serverOf({ gate, show, texts }: GateInput, { server, type, isNarrow }: Plan): Thing {
-  const count = show.has('apiserver-count') ? texts.running(gate.running) : '';
-  const state = gate.state === 'serving' ? count : texts[gate.state];
-  const title = state === '' ? texts.server : `${texts.server}: ${state}`;
+  const title = gate.state === 'serving' ? texts.server : `${texts.server}: ${texts[gate.state]}`;
   return {
     ...server,
     id: gate.id,
-    layer: 'stations',
+    layer: show.has('stations') ? 'stations' : 'switches',
     look: gate.state === 'serving' ? 'gate' : 'gate stopped',
     trim: stripeOf(server) + stripeOf({ ...server, x: server.x + server.width - STRIPE }),
     words: rowsOf(
@@ -283,36 +349,74 @@ function serverOf({ gate, show, texts }: GateInput, { server, type, isNarrow }: 
   };
 }
 
-function switchesOf({ gate, show, texts }: GateInput, { switches, isNarrow, type }: Plan): Thing[] {
-  const { columns, row } = switches;
-  const [gap, inset, size] = isNarrow ? [1, 4, 11] : [4, 7, type.small];
-  return SWITCHES.map((name, i) => {
+function storeOf({ texts }: GateInput, { store, type, isNarrow }: Plan): Thing {
+  const [name, label] = texts.stages.storage;
+  const above = { x: store.x + store.width / 2, y: store.y - 12, anchor: 'middle' } as const;
+  return {
+    ...store,
+    id: 'the-store',
+    layer: 'stations',
+    look: 'keeper of-etcd',
+    radius: 4,
+    label,
+    words: rowsOf(isNarrow ? [] : [name], above, type.name, 'name'),
+  };
+}
+
+function switchesOf({ gate, texts }: GateInput, { switches, isNarrow, type }: Plan): Thing[] {
+  const { names, columns, row } = switches;
+  const isOne = names.length === 1;
+  const isTight = isNarrow && columns > 1;
+  const [gap, inset] = isTight ? [1, 4] : [3, 10];
+  // On a phone the longest name needs more than its half.
+  const more = isTight ? 10 : 0;
+  const pitch = (switches.width + gap) / columns;
+  const longest = Math.max(...names.map(({ length }) => length + 2));
+  const size = Math.floor(
+    Math.min(22, row * 0.36, (pitch + more - gap - 2 * inset) / (longest * 0.6)),
+  );
+  return names.map((name, i) => {
     const column = i % columns;
-    // On a phone the longest name needs more than its half.
-    const more = isNarrow ? 10 : 0;
-    const pitch = (switches.width + gap) / columns;
     const x = switches.x + column * (pitch + more);
     const y = switches.y + Math.floor(i / columns) * row;
     const width = pitch - gap + (column === 0 ? more : -more);
     const value = gate.flags[name] || texts.unset;
-    const isMeant = show.has(name) || gate.turned.includes(name);
+    const [upper, lower] = [y + row * 0.4, y + row * 0.79];
+    const isPattern = isOne && name === 'cors-allowed-origins' && value !== texts.unset;
     return {
       ...{ x, y, width, height: row - gap, radius: 4 },
       id: `switch-${name}`,
-      layer: 'switches',
-      look: isMeant ? 'flag meant' : 'flag',
+      layer: isOne ? name : 'switches',
+      look: isOne ? 'flag meant' : 'flag',
       label: `--${name}: ${value}. ${texts.switches[name]}`,
       words: [
-        ...rowsOf([`--${name}`], { x: x + inset, y: y + row * 0.39 }, size, 'said'),
+        ...rowsOf([`--${name}`], { x: x + inset, y: upper }, size, 'said'),
         ...rowsOf(
           [clipped(value, lettersIn(width, size))],
-          { x: x + inset, y: y + row * (isNarrow ? 0.82 : 0.77) },
+          { x: x + inset, y: lower },
           size,
-          isMeant ? 'name' : 'detail',
+          'name',
+        ),
+        ...rowsOf(
+          isPattern ? [texts.pattern] : [],
+          { x: x + width - inset, y: lower, anchor: 'end' },
+          type.note,
+          'detail',
         ),
       ],
     };
   });
+}
+
+/** One plain field that an admission plugin has set; a plugin that was switched on by hand goes first. */
+function filledIn({ gate, texts }: GateInput, passage: Passage): string {
+  const enabled = gate.flags['enable-admission-plugins']?.split(',') ?? [];
+  const all = (stepAt(passage, 'mutation')?.changes ?? []).flatMap(({ by, lines }) => {
+    const field = /^\+ \S*\.(\w+: \w+)$/m.exec(lines.join('\n'))?.[1];
+    return field !== undefined && /^[A-Z]/.test(by) ? { by, field } : [];
+  });
+  const one = all.find(({ by }) => enabled.includes(by)) ?? all[0];
+  return one === undefined ? '' : texts.filled(one.by, one.field);
 }
 
 /** A title, and under it what a machine would read. */
@@ -375,7 +479,8 @@ function senderOf({ gate, texts }: GateInput, plan: Plan, passage: Passage): Thi
   };
 }
 
-function answerOf({ gate, texts }: GateInput, plan: Plan, passage: Passage | null): Thing[] {
+function answerOf(input: GateInput, plan: Plan, passage: Passage | null): Thing[] {
+  const { gate, texts, show } = input;
   if (gate.failure !== '') return [saidOf(plan, texts.failed, gate.failure, 'refused', texts.down)];
   if (passage?.answer == null) return [];
   const { answer, origin } = passage;
@@ -385,7 +490,8 @@ function answerOf({ gate, texts }: GateInput, plan: Plan, passage: Passage | nul
     const why = texts.stages[passage.stage ?? 'cors'][1];
     return [saidOf(plan, verdict, message === reason ? '' : message, 'refused', why)];
   }
-  if (origin === '') return [saidOf(plan, verdict, '', 'served', texts.fates.passed)];
+  const filled = show.has('filled') ? filledIn(input, passage) : '';
+  if (origin === '') return [saidOf(plan, verdict, filled, 'served', texts.fates.passed)];
   const [said, look] = answer.isForPage ? [texts.handed, 'served'] : [texts.hidden, 'withheld'];
   return [saidOf(plan, verdict, said, `${look} prose`, texts.stages.cors[1])];
 }

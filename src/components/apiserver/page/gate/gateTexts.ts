@@ -21,7 +21,8 @@ export function verdictOf({ code, reason }: NonNullable<Passage['answer']>): str
 const en = {
   caption: 'A request on its way through the API server',
   server: 'API server',
-  running: (count: number) => `${count} running`,
+  pattern: 'a regular expression',
+  filled: (plugin: string, field: string) => `${plugin} has set ${field}`,
   starting: 'starts anew',
   down: 'does not run',
   failed: 'It does not start',
@@ -35,13 +36,14 @@ const en = {
   fileDoes: 'Each line gives a token to a user. The API server reads the file when it starts.',
   unset: 'not set',
   quota: (used: number, hard: string) => `quota: ${used} of ${hard} pods`,
-  taken: (names: string) => `taken: ${names}`,
+  taken: (names: string) => `stored: ${names}`,
   isThere: 'Is it there?',
   stations: {
     authentication: ['Who?', 'authentication'],
     authorization: ['May you?', 'authorization'],
+    mutation: ['Fill in', 'mutating admission'],
     validation: ['Well written?', 'validation'],
-    admission: ['Allowed here?', 'admission'],
+    admission: ['Allowed here?', 'validating admission'],
     storage: ['Free name?', 'etcd'],
   },
   fates: {
@@ -83,7 +85,7 @@ const en = {
     'enable-admission-plugins': 'Admission plugins that run besides the usual ones.',
     'cors-allowed-origins': 'Web pages from these places may see the answers.',
     'apiserver-count':
-      'Only the old endpoint reconciler, master-count, reads it. Today’s ignores it.',
+      'How many API servers the Service kubernetes lists, with --endpoint-reconciler-type=master-count. By default each signs in by itself.',
     'advertise-address': 'The address that the Service kubernetes leads to.',
     'cert-dir': 'Where its own certificate lies. Ignored when --tls-cert-file is given.',
   },
@@ -117,7 +119,8 @@ const en = {
 const ko: typeof en = {
   caption: 'API 서버를 지나는 요청',
   server: 'API 서버',
-  running: (count) => `${count}대 실행 중`,
+  pattern: '정규 표현식',
+  filled: (plugin, field) => `${plugin} → ${field}`,
   starting: '다시 시작하는 중',
   down: '멈춰 있음',
   failed: '시작하지 못해요',
@@ -131,13 +134,14 @@ const ko: typeof en = {
   fileDoes: '한 줄에 토큰 하나와 그 사용자가 적혀 있어요. API 서버는 시작할 때 이 파일을 읽어요.',
   unset: '설정 안 함',
   quota: (used, hard) => `쿼터: ${hard}개 중 ${used}개`,
-  taken: (names) => `사용 중: ${names}`,
+  taken: (names) => `저장됨: ${names}`,
   isThere: '있나요?',
   stations: {
     authentication: ['누구?', '인증'],
     authorization: ['권한은?', '인가'],
+    mutation: ['채우기', '변형 승인'],
     validation: ['잘 적었나?', '요청 검증'],
-    admission: ['여기서 되나?', '승인 제어'],
+    admission: ['여기서 되나?', '검증 승인'],
     storage: ['빈 이름인가?', 'etcd'],
   },
   fates: {
@@ -172,7 +176,8 @@ const ko: typeof en = {
     'allow-privileged': '노드의 모든 권한을 가진 컨테이너를 검증에서 받아 줄지 정해요.',
     'enable-admission-plugins': '기본 플러그인에 더해서 켤 승인 플러그인이에요.',
     'cors-allowed-origins': '여기 적힌 곳의 웹 페이지는 답을 볼 수 있어요.',
-    'apiserver-count': '옛 엔드포인트 조정 방식(master-count)만 읽어요. 지금 방식은 무시해요.',
+    'apiserver-count':
+      '--endpoint-reconciler-type=master-count일 때 kubernetes 서비스에 올릴 API 서버 수예요. 기본 방식에서는 각자 등록해요.',
     'advertise-address': 'kubernetes 서비스가 가리키는 주소예요.',
     'cert-dir': '자기 인증서를 두는 곳이에요. --tls-cert-file이 있으면 무시해요.',
   },
