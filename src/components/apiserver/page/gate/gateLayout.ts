@@ -225,7 +225,9 @@ function isServed({ answer }: Passage): boolean {
 
 function reachOf(passage: Passage | null): number {
   if (passage === null || passage.stage === null) return 0;
-  if (isServed(passage)) return STATIONS.length + SHORT;
+  // What the server answers by itself, such as /version, never leaves it.
+  if (isServed(passage))
+    return STATIONS.length + (stepAt(passage, 'storage')?.fate === 'passed' ? SHORT : -0.7);
   return STATIONS.indexOf(stationAt(passage)) + 1 - SHORT;
 }
 
@@ -233,7 +235,7 @@ function fateAt(passage: Passage | null, station: Station): Fate {
   if (passage === null || passage.stage === null) return 'ahead';
   if (!isServed(passage) && stationAt(passage) === station)
     return passage.answer === null ? 'waiting' : 'stopped';
-  if (reachOf(passage) < STATIONS.indexOf(station) + 1) return 'ahead';
+  if (!isServed(passage) && reachOf(passage) < STATIONS.indexOf(station) + 1) return 'ahead';
   return stepAt(passage, station)?.fate === 'passed' ? 'passed' : 'idle';
 }
 
@@ -279,7 +281,12 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
           'detail',
           type.small * 1.15,
         ),
-        ...rowsOf(notes, { ...middle, y: y + radius * 2.5 }, type.note * tight, 'detail'),
+        ...rowsOf(
+          station === 'storage' ? notes.flatMap((note) => note.split(/(?<=:) /)) : notes,
+          { ...middle, y: y + radius * 2.5 },
+          type.note * tight,
+          'detail',
+        ),
       ];
   const why = fate === 'ahead' ? [] : (step?.facts.slice(0, 1) ?? []);
   return {
@@ -321,8 +328,8 @@ function capsuleOf(plan: Plan, reach: number, { answer }: Passage): Thing {
   const whole = Math.floor(reach);
   const [from, to] = [plan.at(whole), plan.at(whole + 1)];
   const r = plan.isNarrow ? 5 : plan.radius / 2;
-  // Upright, the stations stand so close that it fits only halfway between two.
-  const share = plan.isNarrow && answer !== null ? 0.5 : reach - whole;
+  // Upright, the stations stand so close that it fits only about halfway between two.
+  const share = plan.isNarrow && answer !== null ? 0.45 : reach - whole;
   const { x, y } = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
   return {
     ...{ x: x - r, y: y - r, width: 2 * r, height: 2 * r, radius: r },
