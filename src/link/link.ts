@@ -29,6 +29,9 @@ export interface LinkView {
   readonly panels?: readonly string[];
   /** The view in front, of a panel that has several. */
   readonly tab?: string;
+  /** Id of the request in the pipeline, and the `--flag=value` that it is compared under. */
+  readonly request?: string;
+  readonly option?: string;
   readonly focus?: string;
   readonly lang?: 'en' | 'ko';
   readonly theme?: 'light' | 'dark' | 'projector';
@@ -73,6 +76,8 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('step', view.step?.toString());
   add('p', view.panels?.join(','));
   add('tab', view.tab);
+  add('req', view.request);
+  add('with', view.option);
   add('f', view.focus);
   add('lang', view.lang);
   add('theme', view.theme);
@@ -210,6 +215,12 @@ const FIELDS: Readonly<Record<string, Field>> = {
     name: 'tab',
     read: (text) => (/^[a-z]+$/.test(text) ? text : null),
     help: 'write a tab such as queue',
+  },
+  req: { name: 'request', read: (text) => text || null, help: 'copy the link again' },
+  with: {
+    name: 'option',
+    read: (text) => (text.startsWith('--') ? text : null),
+    help: 'write --flag=value',
   },
   f: {
     name: 'focus',

@@ -1,4 +1,4 @@
-/** How the viewer wants to see it. Outlives a scenario; only rate, tab and table view start anew. */
+/** How the viewer wants to see it. Outlives a scenario; only rate, table view and choices within panels start anew. */
 
 import type { Rate } from '../player/pace';
 
@@ -17,6 +17,11 @@ export interface View {
   readonly tableView: boolean;
   /** The view in front, of a panel that has several; one that it does not have stands for its first. */
   readonly tab: string;
+  /** The request in the pipeline ('' = the newest), and the option under which it is shown a second time. */
+  readonly request: string;
+  readonly option: string;
+  /** What was asked for on an API server's card: a flag's name, or `tokens`; '' = nothing. */
+  readonly setting: string;
   /** null = what the width of the window suggests: a column when it fits, else closed. */
   readonly inspectorOpen: boolean | null;
   readonly keysOpen: boolean;
@@ -78,6 +83,9 @@ export const defaultView: View = {
   reducedMotion: false,
   tableView: false,
   tab: '',
+  request: '',
+  option: '',
+  setting: '',
   inspectorOpen: null,
   keysOpen: false,
   paletteOpen: false,

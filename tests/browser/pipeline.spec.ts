@@ -7,6 +7,7 @@ test('a request is sent from the panel, says why it stops, and passes under anot
   const panel = page.locator('.pipeline');
   const verdicts = panel.locator('.pipeline-verdict b');
   await panel.getByLabel('Who', { exact: true }).selectOption({ label: 'Bob' });
+  await panel.getByLabel('Name', { exact: true }).fill('test');
   await panel.getByRole('button', { name: 'Send' }).click();
   await expect(verdicts).toHaveText(['403 Forbidden']);
   await panel.getByLabel('The same request with').selectOption('--authorization-mode=AlwaysAllow');
@@ -14,4 +15,24 @@ test('a request is sent from the panel, says why it stops, and passes under anot
   await panel.locator('.second [data-stage="mutation"]').click();
   await expect(panel.locator('.pipeline-why')).toContainText('+ spec.serviceAccountName: default');
   await expectAccessible(page);
+  await panel.getByRole('button', { name: /^401/ }).click();
+  await expect(page).toHaveURL(/req=.*with=/);
+  await page.reload();
+  await expect(verdicts).toHaveText(['401 Unauthorized', '401 Unauthorized']);
+});
+
+test('a switch is turned from the picture, and another is found by the palette', async ({
+  page,
+}) => {
+  await open(page, '#/s/options?t=25s&p=gate&free=1&lang=en');
+  await expect(page.locator('.acting-tools summary').first()).toContainText('apiserver');
+  const mark = page.locator('[data-entity="switch-allow-privileged"]');
+  await mark.click();
+  await page.getByRole('textbox', { name: '--allow-privileged' }).fill('false');
+  await page.getByRole('button', { name: 'Restart with this' }).click();
+  await expect(mark).toContainText('false');
+  await mark.press('/');
+  await page.getByRole('dialog').getByRole('combobox').fill('flag anonymous');
+  await page.getByRole('option', { name: '--anonymous-auth' }).click();
+  await expect(page.getByRole('textbox', { name: '--anonymous-auth' })).toBeVisible();
 });

@@ -17,6 +17,8 @@ const view = fc.record(
     step: fc.integer({ min: 0, max: 99 }),
     panels: fc.constantFrom(['raft'], ['raft', 'net']),
     tab: fc.constant('queue'),
+    request: fc.constant('kubectl/kubectl#7'),
+    option: fc.constantFrom('--token-auth-file=', '--cors-allowed-origins=^https://a\\.example$'),
     focus: fc.constantFrom('etcd/e1', 'etcd/e2/105', 'client/c1'),
     lang: fc.constantFrom('en' as const, 'ko' as const),
     theme: fc.constantFrom('light' as const, 'dark' as const, 'projector' as const),

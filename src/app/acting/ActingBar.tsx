@@ -17,7 +17,7 @@ import { useToolbar } from '../../ui/useToolbar';
 import { LastLine } from './LastLine';
 import { PointerMenu } from './PointerMenu';
 import { texts } from './texts';
-import { useIsAtBoard, useMember, useTarget } from './useTarget';
+import { useMember, useSubject, useTarget } from './useTarget';
 import { AtMember, Field, KEY_MAX, keyProblem, Send, WriteForm } from './WriteForm';
 
 type Sheet = 'member' | 'apply' | 'read' | 'members' | 'rules';
@@ -34,8 +34,8 @@ export default function ActingBar() {
   const isMemberSelected = useOrreryState(
     ({ selection }) => selection?.kind === 'entity' && selection.id.startsWith('etcd/'),
   );
-  // Above the scheduler's board, Raft's "Rules" would be taken for the scheduler's.
-  const hasEtcd = !useIsAtBoard() || isMemberSelected || proposing;
+  // Above the scheduler or the API server, etcd's "Write" and "Rules" would be taken for theirs.
+  const hasEtcd = useSubject() === undefined || isMemberSelected || proposing;
   const [open, setOpen] = useState<Sheet | null>(null);
   const { ref, handlers, leave } = useToolbar();
   const isByHand = useRef(false);

@@ -25,17 +25,23 @@ export function useTarget(): {
   // The first of those that are one thing stands for it.
   const all = sceneOf(objects).entities.filter(({ id }) => things.delete(thingOf(id)));
   const wanted = thingOf(selected);
-  const scheduler = useIsAtBoard() ? all.find(({ kind }) => kind === 'scheduler') : undefined;
+  const subject = useSubject();
+  const shown = all.find(({ kind }) => kind === subject);
   const target =
-    all.find(({ id }) => thingOf(id) === wanted) ?? scheduler ?? all.find(isWanted) ?? member;
+    all.find(({ id }) => thingOf(id) === wanted) ?? shown ?? all.find(isWanted) ?? member;
   return { target, tools: target === null ? [] : toolsFor(offers, target.id), all };
 }
 
-/** The scheduler's board is what one looks at. */
-export function useIsAtBoard(): boolean {
-  return useOrreryState((state) =>
-    ['scheduler', 'placement'].includes(stagedPanels(state)[0]?.name ?? ''),
-  );
+const SUBJECTS: Readonly<Record<string, string>> = {
+  scheduler: 'scheduler',
+  placement: 'scheduler',
+  pipeline: 'apiserver',
+  gate: 'apiserver',
+};
+
+/** The kind of process that the first panel is all about, if there is one. */
+export function useSubject(): string | undefined {
+  return useOrreryState((state) => SUBJECTS[stagedPanels(state)[0]?.name ?? '']);
 }
 
 /** What can be done to an entity now. */

@@ -17,12 +17,14 @@ interface Here {
 
 /** Everything that there is to see of this instant, with the same thing selected. */
 export function explore(store: Store, session: Session, { step, at, events, isTask }: Here): void {
-  const { place, run } = store.getState();
+  const { place, run, view } = store.getState();
   if (place.page !== 'lesson') return;
   session.step({ at, step: events });
   const { route, explicit } = place;
   const own = isTask && PANELS.find(({ figure }) => figure === run?.input.scenario.figure);
   store.setState({
+    // The request that the lesson tells of, whichever was looked at before.
+    view: { ...view, request: '', option: '' },
     place: {
       page: 'stage',
       route,

@@ -299,6 +299,8 @@ export async function linkOf(state: State): Promise<Link> {
         ? { panels: writePanels(shownPanels(state)) }
         : {}),
       ...(view.tab !== '' && { tab: view.tab }),
+      ...(view.request !== '' && { request: view.request }),
+      ...(view.option !== '' && { option: view.option }),
       ...(focus !== null && { focus }),
       ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
       ...(view.free && { free: true as const }),
@@ -351,6 +353,8 @@ export function momentName(state: State): string | null {
       view.theme,
       view.free,
       view.tab,
+      view.request,
+      view.option,
     ],
     [branches.current, grown, beside?.name, marks.bookmarks, shownPanels(state)],
   ]);

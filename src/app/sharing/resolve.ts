@@ -152,6 +152,9 @@ async function stage(
       rate: view.rate ?? scenario.rate,
       free: view.free ?? false,
       tab: view.tab ?? '',
+      request: view.request ?? '',
+      option: view.option ?? '',
+      setting: '',
     },
     opening: {
       input: {

@@ -16,7 +16,19 @@ interface Wishes {
 
 /** `link` = the link of the moment, complete with its proof. */
 export function sharedLink({ route, view }: Link, { what, changes, lang, theme }: Wishes): Link {
-  const { step, t, k, fingerprint, engine, way, focus, lang: _lang, theme: _theme, ...rest } = view;
+  const {
+    step,
+    t,
+    k,
+    fingerprint,
+    engine,
+    way,
+    focus,
+    lang: _lang,
+    theme: _theme,
+    ...lasting
+  } = view;
+  const { request, option, ...rest } = lasting;
   const { actions, branch, beside, bookmarks, ...plain } = rest;
   // Without what was done it is another run: its events have other numbers and other proofs.
   const isSameRun = changes || actions === undefined;
@@ -31,6 +43,8 @@ export function sharedLink({ route, view }: Link, { what, changes, lang, theme }
     ...(step !== undefined && { step }),
     ...(t !== undefined && { t }),
     ...(focus !== undefined && { focus }),
+    ...(option !== undefined && { option }),
+    ...(isSameRun && request !== undefined && { request }),
     ...(isSameRun && k !== undefined && { k }),
     ...(isSameRun && fingerprint !== undefined && { fingerprint }),
     ...(isSameRun && engine !== undefined && { engine }),

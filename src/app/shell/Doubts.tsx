@@ -11,8 +11,16 @@ import { useOrreryState } from '../../ui/orrery';
 /** What somebody's own document says and its run does not do: told to whoever can change it. */
 
 export const texts = {
-  en: { title: 'Not everything in this document happens.', dismiss: 'Hide this message' },
-  ko: { title: '이 문서에 적힌 일이 모두 일어나지는 않아요.', dismiss: '이 메시지 숨기기' },
+  en: {
+    title: 'Not everything in this document happens.',
+    places: (count: number) => `Where (${count})`,
+    dismiss: 'Hide this message',
+  },
+  ko: {
+    title: '이 문서에 적힌 일이 모두 일어나지는 않아요.',
+    places: (count: number) => `${count}곳 보기 (영문)`,
+    dismiss: '이 메시지 숨기기',
+  },
 } as const;
 
 const reader = later(() => import('../../scenario/yaml'));
@@ -51,11 +59,15 @@ export default function Doubts() {
       <p>
         <b>{words.title}</b>
       </p>
-      <ul lang="en">
-        {said.map((one) => (
-          <li key={one}>{one}</li>
-        ))}
-      </ul>
+      {/* On a phone the list would leave no room for the run. */}
+      <details open={window.innerWidth >= 640}>
+        <summary>{words.places(said.length)}</summary>
+        <ul lang="en">
+          {said.map((one) => (
+            <li key={one}>{one}</li>
+          ))}
+        </ul>
+      </details>
       <p className="buttons">
         <button type="button" className="btn" onClick={() => setHidden(scenario)}>
           {words.dismiss}

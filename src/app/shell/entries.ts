@@ -1,3 +1,4 @@
+import { FLAG_NAMES } from '../../components/apiserver/commandLine';
 import { findable } from '../../components/list';
 import type { Panel } from '../../components/panel';
 import { PANELS, type PanelName } from '../../components/panels';
@@ -48,6 +49,7 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
     ...branchEntries(state),
     ...commandEntries(state),
     ...panelEntries(state),
+    ...flagEntries(state),
     ...viewEntries(state),
     ...scenarios,
     ...wordEntries(catalogue),
@@ -265,6 +267,24 @@ function entityEntries({ instant }: State): Entry[] {
       run: ({ pick }) => pick({ kind: 'entity', id }),
     }),
   );
+}
+
+/** Each leads to its field on the card of the API server that is selected, else of the first. */
+function flagEntries({ run, selection }: State): Entry[] {
+  const ids = run?.input.scenario.cluster.kube?.apiserver.names.map((name) => `apiserver/${name}`);
+  const id = ids?.find((one) => selection?.kind === 'entity' && selection.id === one) ?? ids?.[0];
+  if (id === undefined) return [];
+  return FLAG_NAMES.map((setting) => ({
+    id: `view/flag/${setting}`,
+    group: 'view',
+    title: same(`--${setting}`),
+    detail: { en: 'Option of the API server', ko: 'API 서버의 옵션' },
+    words: 'apiserver flags options switches 플래그 스위치',
+    run: ({ store, pick }) => {
+      changeView(store, { setting, inspectorOpen: true });
+      pick({ kind: 'entity', id });
+    },
+  }));
 }
 
 /** Steps up to an open question; what lies behind it is not told. */

@@ -1,12 +1,12 @@
 import type { ApiRequest } from '../../kube/api';
 import type { RoleBinding } from '../../kube/rbac';
-import type { KubeObject, Pod } from '../../kube/types';
+import type { KubeObject } from '../../kube/types';
 import type { ClusterWorld, Moment } from '../contract';
 import type { KubectlState } from '../kubectl/types';
 import { lastNoted, runIndex } from '../noted';
 import type { Flags } from './commandLine';
 import { fieldsOf } from './flags';
-import { type Passage, passageOf, serverIn } from './passages';
+import { detailOf, type Passage, passageOf, serverIn } from './passages';
 import { roleOf } from './sim/access/roleRules';
 import { infoOf } from './sim/requestInfo';
 import type { ApiServerState } from './types';
@@ -126,13 +126,6 @@ function tokensOf({ machine }: ApiServerState): GateView['tokens'] {
   return (machine.tokens?.match(/.+/g) ?? [])
     .map(fieldsOf)
     .map(([token = '', user = '']) => ({ token, user }));
-}
-
-function detailOf(body: unknown): string {
-  // Nobody has checked it yet, so it is read as text.
-  const text = JSON.stringify((body as Partial<Pod> | null | undefined)?.spec ?? {});
-  const [, name, value] = /"(privileged|containerPort)":(\w+)/.exec(text) ?? [];
-  return name === undefined ? '' : `${name}: ${value}`;
 }
 
 /** Who could send a request, and where to. */

@@ -59,6 +59,8 @@ export const answers = {
     pipeline: (moment: Moment, ask: PipelineAsk) => ({
       ...pipelineOf(moment, ask),
       cast: castOf(moment),
+      among: ask.among,
+      search: ask.search,
     }),
     /** The last lines of its audit log that have `word` in them, the newest first. */
     auditLog,

@@ -1,14 +1,15 @@
 import { isSameJson } from '../../kernel/json';
 import type { SimEvent } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
-import type { KubeObject, Status } from '../../kube/types';
+import type { KubeObject, Pod, Status } from '../../kube/types';
 import type { ClusterWorld, Moment, Past } from '../contract';
+import type { KubectlState } from '../kubectl/types';
 import { runIndex } from '../noted';
 import { optionsOf } from './sim/options';
 import { overhear } from './sim/pipeline';
 import { nextStage } from './sim/requestChart';
 import { infoOf } from './sim/requestInfo';
-import type { ApiServerState, InFlight, Reply, Stage } from './types';
+import type { ApiServerState, Decision, InFlight, Reply, Stage } from './types';
 
 /**
  * What became of a request, stage by stage. A run keeps nothing for this: the event in which it was answered is played
@@ -23,6 +24,18 @@ export interface Passage extends Pick<ApiRequest, 'id' | 'method' | 'path'> {
   readonly certificate: string;
   readonly origin: string;
   readonly user: string;
+  /** Whom it wants to act as; '' = itself. */
+  readonly as: string;
+  /** It was sent by hand. */
+  readonly isMine: boolean;
+  /** What it is about, as a role would name it: `pods/log`, or a path. */
+  readonly resource: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** What its pod asks for beside an image: `privileged: true`. */
+  readonly detail: string;
+  /** Of the modes of authorization, in the order in which they were asked. */
+  readonly decisions: readonly Decision[];
   /** Where it waits or was answered; null = it is in no server. */
   readonly stage: Step | null;
   readonly steps: readonly {
@@ -197,7 +210,7 @@ const LISTED = 60;
 
 const isMine = ({ client }: ApiRequest) => client.startsWith('kubectl/');
 
-function listed({ history, step }: Moment, { among, search }: PipelineAsk) {
+function listed({ history, step, world }: Moment, { among, search }: PipelineAsk) {
   const { all } = arrivalsOf(history);
   const words = search.toLowerCase().match(/\S+/g) ?? [];
   const rows: { id: string; at: number; code: number | null; wish: string; who: string }[] = [];
@@ -215,7 +228,8 @@ function listed({ history, step }: Moment, { among, search }: PipelineAsk) {
     // Leases are renewed all the time.
     const isRoutine = path.includes('/leases') && !isRefused && !fits.mine && words.length === 0;
     if (event.id >= step || !fits[among] || isRoutine) continue;
-    const row = { id, at: event.at, code, wish: wishOf(request), who: senderOf(request) };
+    const who = senderOf(request, code, serverIn(world, event.to));
+    const row = { id, at: event.at, code, wish: wishOf(request), who };
     const text = `${code} ${row.wish} ${row.who} ${path}`.toLowerCase();
     // What was sent again stands once.
     if (words.every((word) => text.includes(word)) && !rows.some((one) => one.id === id))
@@ -231,10 +245,11 @@ export function pipelineOf(moment: Moment, ask: PipelineAsk) {
   const byId = (wanted = '') =>
     wanted === '' ? undefined : newest(moment, ({ id }) => id === wanted);
   const isOpen = ask.among === 'all' && ask.search === '';
-  const arrival =
-    byId(ask.request) ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
-  if (arrival === undefined)
-    return { requests, passage: null, variant: null, options: [] as string[] };
+  const chosen = byId(ask.request);
+  const coming = chosen === undefined && isOpen ? onItsWay(moment) : null;
+  const arrival = chosen ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
+  if (coming !== null || arrival === undefined)
+    return { requests, passage: coming, variant: null, options: [] as string[] };
   const passage = passageOf(moment, arrival.request);
   arrival.server ??= serverIn(history.worldAt(arrival.event.id), arrival.event.to);
   const options = alternatives(arrival.server, passage);
@@ -244,12 +259,30 @@ export function pipelineOf(moment: Moment, ask: PipelineAsk) {
   return { requests, passage, variant, options };
 }
 
+/** What kubectl has sent last, while no server has got it. */
+function onItsWay(moment: Moment): Passage | null {
+  const kubectl = moment.world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
+  const request = kubectl?.connection.calls.at(-1)?.request;
+  return request && !newest(moment, ({ id }) => id === request.id) ? described(request) : null;
+}
+
 function wishOf(request: ApiRequest): string {
   const { isResource, verb, resource, subresource, name, path } = infoOf(request);
   if (!isResource) return `${request.method.toLowerCase()} ${path}`;
-  const { metadata } = (request.body ?? {}) as Partial<KubeObject>; // or anything else: only texts are taken
-  const parts = [resource, name || metadata?.name || metadata?.generateName, subresource];
-  return `${verb} ${parts.filter((one) => typeof one === 'string' && one !== '').join('/')}`;
+  return `${verb} ${[resource, name || nameIn(request), subresource].filter(Boolean).join('/')}`;
+}
+
+function nameIn({ body }: ApiRequest): string {
+  const { metadata } = (body ?? {}) as Partial<KubeObject>; // or anything else: only texts are taken
+  const name = metadata?.name || metadata?.generateName;
+  return typeof name === 'string' ? name : '';
+}
+
+export function detailOf(body: unknown): string {
+  // Nobody has checked it yet, so it is read as text.
+  const text = JSON.stringify((body as Partial<Pod> | null | undefined)?.spec ?? {});
+  const [, name, value] = /"(privileged|containerPort)":(\w+)/.exec(text) ?? [];
+  return name === undefined ? '' : `${name}: ${value}`;
 }
 
 function shownBy({ credentials }: ApiRequest) {
@@ -262,12 +295,27 @@ function shownBy({ credentials }: ApiRequest) {
   };
 }
 
-/** As it calls itself: `replicaset-controller`. */
-function senderOf(request: ApiRequest): string {
-  if (request.credentials !== null && 'account' in request.credentials)
-    return request.credentials.account;
+/** In whose name it asks: `replicaset-controller`, `bob (--as)`. A token is no name; '' = nobody is known. */
+function senderOf(request: ApiRequest, code: number | null, { options }: ApiServerState): string {
+  const { credentials, headers } = request;
+  if (code === 401) return '';
+  const brief = (user: string) => user.replace(/^.*:/, '');
+  const as = headers?.['impersonate-user'];
+  if (as) return `${brief(as)} (--as)`;
+  if (credentials !== null && 'account' in credentials) return credentials.account;
   const { token, certificate } = shownBy(request);
-  return (certificate || token || 'anonymous').replace(/^.*:/, '');
+  if (token === '') return brief(certificate || 'anonymous');
+  return brief(options.tokens.find((one) => one.token === token)?.name ?? subjectOf(token));
+}
+
+function subjectOf(token: string): string {
+  const [, claims = ''] = token.split('.');
+  try {
+    return String(JSON.parse(atob(claims.replaceAll('-', '+').replaceAll('_', '/'))).sub);
+  } catch {
+    // From a token file that the server has forgotten since.
+    return 'token';
+  }
 }
 
 /** The stages that the chart leads a request through. */
@@ -283,7 +331,8 @@ function wayOf(isRead: boolean): Step[] {
 
 function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passage {
   const { id, method, path, headers } = request;
-  const { verb } = infoOf(request);
+  const info = infoOf(request);
+  const { verb, namespace, resource, subresource } = info;
   const way = wayOf(['get', 'list', 'watch'].includes(verb));
   const reached = way.indexOf(flight?.stage as Step); // -1 where it is in no server
   const end = flight && reply && isStoresWord(flight, reply) ? way.length - 1 : reached;
@@ -303,11 +352,17 @@ function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passa
     return { stage, fate: isOver ? passed : held, facts, changes };
   });
   return {
-    ...{ id, method, path, verb, steps },
+    ...{ id, method, path, verb, namespace, steps },
     ...shownBy(request),
     wish: wishOf(request),
     origin: headers?.origin ?? '',
     user: flight?.user?.name ?? '',
+    as: headers?.['impersonate-user'] ?? '',
+    isMine: isMine(request),
+    resource: info.isResource ? `${resource}${subresource && '/'}${subresource}` : info.path,
+    name: info.name || nameIn(request),
+    detail: detailOf(request.body),
+    decisions: end < way.indexOf('authorization') ? [] : (flight?.decisions ?? []),
     stage: way[end] ?? null,
     refuser: flight?.refusedBy ?? '',
     answer: flight === undefined || reply === undefined ? null : answerOf(flight, reply),
@@ -358,7 +413,7 @@ function factsAt(
     case 'audit':
       return [fact('audit-id', flight.headers?.['audit-id'])];
     case 'impersonation':
-      if (isLast) return decided;
+      if (isLast) return decided.toReversed();
       return 'impersonate-user' in headers
         ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))]
         : [];

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { sharesOf } from '../../../src/app/lesson/room';
-import { gateOf } from '../../../src/components/apiserver/gateScenery';
+import { castOf, gateOf } from '../../../src/components/apiserver/gateScenery';
 import { layoutGate } from '../../../src/components/apiserver/page/gate/gateLayout';
-import { texts } from '../../../src/components/apiserver/page/gate/gateTexts';
-import { requestOf } from '../../../src/components/apiserver/page/gate/WhatIfForm';
+import { decisionsOf, texts } from '../../../src/components/apiserver/page/gate/gateTexts';
+import { draftOf, requestOf } from '../../../src/components/apiserver/page/gate/WhatIfForm';
 import {
   type Passage,
   type PipelineAsk,
@@ -141,6 +141,29 @@ describe('the pipeline', () => {
   ])('with %s, %i would have been %i', (option, was, would, history, seconds) => {
     const { passage, variant } = ask(momentOf(history, seconds), { option });
     expect([passage?.answer?.code, variant?.answer?.code]).toEqual([was, would]);
+  });
+
+  test.each([
+    [{ who: 'admin', what: 'privileged', name: 'tool' }, options, 5],
+    [{ who: 'wrong' }, rejected, 10.5],
+    [{ who: 'token bob-9c1', what: 'pod', name: 'web', namespace: 'team' }, rejected, 11.5],
+    [{ what: 'invalid' }, rejected, 12],
+  ])('fills the form from the request, even one on its way: %j', (draft, history, seconds) => {
+    const moment = momentOf(history, seconds);
+    expect(draftOf(ask(moment).passage, castOf(moment))).toMatchObject(draft);
+  });
+
+  test('names users, never tokens, and says which right is missing', () => {
+    const wish = { verb: 'list', what: 'pod', name: '', namespace: 'default' } as const;
+    const sent = [{ token: 'a.b.c' }, { token: 'bob-9c1' }, { as: 'eve' }].map((by) =>
+      requestOf(wish, by),
+    );
+    const { requests, passage } = ask(doing(rejected, ...sent), { among: 'mine' });
+    expect(requests.slice(0, 3).map(({ who }) => who)).toEqual(['eve (--as)', 'Bob', '']);
+    expect(passage && decisionsOf(passage, texts.en)).toEqual([
+      expect.stringMatching(/^Node: no opinion/),
+      'RBAC: no binding gives eve list on pods in default.',
+    ]);
   });
 
   test('offers only options with which a server starts and answers', () => {

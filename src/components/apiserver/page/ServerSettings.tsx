@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { obstacleToActing } from '../../../store/acting';
 import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
 import { printTime } from '../../../ui/narration';
@@ -10,6 +10,7 @@ import {
   changed,
   FLAG_NAMES,
   type FlagChanges,
+  type FlagName,
   READ_POLICY,
   READ_TOKENS,
 } from '../commandLine';
@@ -36,11 +37,13 @@ function Fold({
 }) {
   const words = useWords();
   const [isOpen, setOpen] = useState(false);
+  const isAsked = useOrreryState(({ view }) => view.setting === name);
   const isOver = useOrreryState(obstacleToActing) !== 'none';
   return (
     <details
       className="raw"
       data-fold={name}
+      open={isAsked}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>{words[name]}</summary>
@@ -84,47 +87,78 @@ function Submit({ label, isIdle = false }: { label: string; isIdle?: boolean }) 
   );
 }
 
+/** A flag that was asked for, in the picture or the palette, stands open above the others. */
+export function Options({ server }: Props) {
+  const asked = useOrreryState(({ view }) => FLAG_NAMES.find((name) => name === view.setting));
+  return (
+    <>
+      {asked !== undefined && <FlagForm key={asked} server={server} names={[asked]} />}
+      <Fold name="options">
+        <FlagForm server={server} names={FLAG_NAMES.filter((name) => name !== asked)} />
+      </Fold>
+    </>
+  );
+}
+
+/** By then a restarted server serves, or has said why not; in microseconds. */
+const RESTARTED = 3_000_000;
+
 /** The list is long, so the button comes to each flag that is changed. */
-export function Options({ server: { name: target, machine } }: Props) {
+function FlagForm({ server, names }: Props & { readonly names: readonly FlagName[] }) {
+  const { name: target, machine } = server;
+  const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = settingsTexts[lang];
   const id = useId();
   const [typed, setTyped] = useState<FlagChanges>({});
   const draft = changed(machine.flags, typed);
-  const edited = FLAG_NAMES.filter((name) => draft[name] !== machine.flags[name]);
+  const edited = names.filter((name) => draft[name] !== machine.flags[name]);
   const set = Object.fromEntries(edited.map((name) => [name, draft[name] ?? null]));
+  const isAlone = names.length === 1;
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    field.current?.form?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  async function onDone(): Promise<void> {
+    if (isAlone) {
+      // Whoever turns one switch wants to see what comes of it.
+      await session.settled();
+      session.step({ at: store.getState().instant.at + RESTARTED });
+    }
+    setTyped({});
+  }
   return (
-    <Fold name="options">
-      <Deed
-        action={edited.length === 0 ? null : { do: 'flags', target, set }}
-        onDone={() => setTyped({})}
-      >
-        <p>{words.empty}</p>
-        {FLAG_NAMES.map((name) => {
-          const { usual, does, ignored } = flagOf(name);
-          return (
-            <div key={name} className={edited.includes(name) ? 'setting edited' : 'setting'}>
-              <label className="mono" lang="en">
-                --{name}
-                <input
-                  value={draft[name] ?? ''}
-                  placeholder={usual}
-                  maxLength={2_000}
-                  spellCheck={false}
-                  autoCapitalize="off"
-                  aria-describedby={id + name}
-                  onChange={(event) => setTyped({ ...typed, [name]: event.target.value || null })}
-                />
-              </label>
-              <p id={id + name}>
-                {does[lang]} {ignored?.is(draft) && <em>{ignored[lang]}</em>}
-              </p>
-              {edited.includes(name) && <Submit label={words.restartWith} />}
-            </div>
-          );
-        })}
-      </Deed>
-    </Fold>
+    <Deed action={edited.length === 0 ? null : { do: 'flags', target, set }} onDone={onDone}>
+      {!isAlone && <p>{words.empty}</p>}
+      {names.map((name) => {
+        const { usual, does, ignored } = flagOf(name);
+        return (
+          <div key={name} className={edited.includes(name) ? 'setting edited' : 'setting'}>
+            <label className="mono" lang="en">
+              --{name}
+              <input
+                ref={isAlone ? field : null}
+                value={draft[name] ?? ''}
+                placeholder={usual}
+                maxLength={2_000}
+                spellCheck={false}
+                autoCapitalize="off"
+                aria-describedby={id + name}
+                onChange={(event) => setTyped({ ...typed, [name]: event.target.value || null })}
+              />
+            </label>
+            <p id={id + name}>
+              {does[lang]} {ignored?.is(draft) && <em>{ignored[lang]}</em>}
+            </p>
+            {isAlone ? (
+              <Submit label={words.restartWithOne} isIdle={edited.length === 0} />
+            ) : (
+              edited.includes(name) && <Submit label={words.restartWith} />
+            )}
+          </div>
+        );
+      })}
+    </Deed>
   );
 }
 
@@ -261,6 +295,7 @@ export const settingsTexts = {
     over: 'The run ends here. Go back, then act.',
     empty: 'An empty field leaves its flag out: the grey default holds.',
     restartWith: 'Restart with these',
+    restartWithOne: 'Restart with this',
     save: 'Save the file',
     reread: 'Restart and read it',
     knows: (users: string) => `Known since its start: ${users || 'nobody'}.`,
@@ -281,7 +316,8 @@ export const settingsTexts = {
     audit: '감사 로그',
     over: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
     empty: '칸을 비우면 그 플래그를 빼고 회색 기본값을 써요.',
-    restartWith: '이 값으로 재시작',
+    restartWith: '이 값들로 재시작',
+    restartWithOne: '이 값으로 재시작',
     save: '파일 저장',
     reread: '재시작해서 읽기',
     knows: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,

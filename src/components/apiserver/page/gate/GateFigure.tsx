@@ -1,9 +1,10 @@
 import '../cluster.css';
 import './gate.css';
 import { useState } from 'react';
+import { changeView, select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
-import { useOrreryState } from '../../../../ui/orrery';
+import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { FigureProps, PanelProps } from '../../../panel';
 import { drawCluster } from '../drawCluster';
 import { layoutGate } from './gateLayout';
@@ -40,9 +41,18 @@ const LINE = 44;
 export function GatePicture({ size, side, variant }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
+  const { store } = useOrrery();
   const [selection, setSelection] = useState<string | null>(null);
   const gate = new Map(useAsked('scenery', { figure: 'gate' }, side)).get('gate');
   if (gate?.kind !== 'gate') return <div data-busy />;
+  /** The server, its switches and its file lead to its card, where they can be changed. */
+  const onSelect = (id: string | null) => {
+    setSelection(id);
+    const setting = id === 'token-file' ? 'tokens' : (id?.match(/^switch-(.+)/)?.[1] ?? '');
+    if (side !== 'own' || (setting === '' && id !== gate.id)) return;
+    select(store, { kind: 'entity', id: gate.id });
+    changeView(store, { setting, inspectorOpen: true, hint: false });
+  };
   const last = lesson?.at(-1)?.scene?.show ?? [];
   const show = new Set(['stations', 'request', ...last.filter((one) => LASTING.includes(one))]);
   const isNarrow = size.width < 620;
@@ -77,7 +87,7 @@ export function GatePicture({ size, side, variant }: PanelProps) {
         marks={marks}
         draw={drawCluster}
         scale={scale}
-        onSelect={setSelection}
+        onSelect={onSelect}
       />
       <p aria-live="polite">{marks.things.find(({ id }) => id === selection)?.label}</p>
     </div>

@@ -1,12 +1,13 @@
 import './pipeline.css';
-import { memo, useState } from 'react';
+import { memo, useEffect, useState } from 'react';
+import { changeView } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { printTime } from '../../../../ui/narration';
-import { useOrreryState } from '../../../../ui/orrery';
+import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps, Side } from '../../../panel';
 import type { Among, Passage, Step } from '../../passages';
-import { type GateTexts, texts, verdictOf } from './gateTexts';
-import { WhatIfForm } from './WhatIfForm';
+import { decisionsOf, type GateTexts, texts, verdictOf } from './gateTexts';
+import { draftOf, WhatIfForm } from './WhatIfForm';
 
 /** From this width on all stages stand in one line. */
 const WIDE = { desk: 680, wall: 960 };
@@ -26,17 +27,33 @@ const NEWEST = { request: '', among: 'all' as Among, search: '' };
 
 const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: boolean }) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
-  const [choice, choose] = useState(NEWEST);
-  const [option, setOption] = useState('');
+  const { store } = useOrrery();
+  const [own, setOwn] = useState(NEWEST);
+  const linked = useOrreryState(({ view }) => view.request);
+  const option = useOrreryState(({ view }) => view.option);
+  // An id may mean another request in the other branch.
+  const choice = side === 'own' ? { ...own, request: linked } : own;
+  const choose = (next: typeof NEWEST) => {
+    setOwn(next);
+    if (side === 'own') changeView(store, { request: next.request });
+  };
   const [mark, setMark] = useState<{ request: string; stage: Step; isSecond: boolean } | null>(
     null,
   );
   const answer = useAsked('pipeline', { ...choice, option }, side);
+  // No link says how the list was narrowed, so what that has brought up becomes the chosen request.
+  const isNarrowed = side === 'own' && (own.among !== 'all' || own.search !== '');
+  const isAnswered = answer?.among === own.among && answer.search === own.search;
+  const found = isNarrowed && isAnswered && linked === '' ? answer.requests[0]?.id : undefined;
+  useEffect(() => {
+    if (found !== undefined) changeView(store, { request: found });
+  }, [store, found]);
   if (answer === undefined) return <div data-busy />;
   const { passage, variant, options, requests } = answer;
   const marked = mark?.request === passage?.id ? mark : null;
   const told = (marked?.isSecond === false ? null : variant) ?? passage;
   const stage = marked?.stage ?? (told && tellingStage(told));
+  const draft = draftOf(passage, answer.cast);
   const track = (one: Passage) => (
     <Track
       passage={one}
@@ -49,7 +66,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
   return (
     <section className="pipeline" aria-label={words.title} data-wide={isWide}>
       {side === 'own' && (
-        <WhatIfForm cast={answer.cast} words={words} onSend={() => choose(NEWEST)} />
+        <WhatIfForm draft={draft} cast={answer.cast} words={words} onSend={() => choose(NEWEST)} />
       )}
       {passage !== null && (
         <>
@@ -64,8 +81,9 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
           <label className="pipeline-row">
             <span className="label">{words.variant}</span>
             <select
+              disabled={options.length === 0}
               value={options.includes(option) ? option : ''}
-              onChange={({ target }) => setOption(target.value)}
+              onChange={({ target }) => changeView(store, { option: target.value })}
             >
               <option value="">{words.noVariant}</option>
               {options.map((one) => (
@@ -115,7 +133,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
                 >
                   <b data-refused={(code ?? 0) >= 400}>{code ?? '…'}</b>
                   <span>{wish}</span>
-                  <span>{who}</span>
+                  <span>{who || words.unknown}</span>
                   <time>{printTime(at)}</time>
                 </button>
               </li>
@@ -151,6 +169,7 @@ function Track(props: {
               type="button"
               data-stage={stage}
               data-fate={fate}
+              data-last={stage === passage.stage}
               aria-label={`${words.stages[stage][0]}: ${words.fates[fate]}`}
               aria-pressed={stage === chosen}
               onClick={() => onChoose(stage)}
@@ -162,7 +181,11 @@ function Track(props: {
         ))}
       </ol>
       <p className="pipeline-verdict" data-refused={(answer?.code ?? 0) >= 400}>
-        <b>{answer === null ? words.unanswered : verdictOf(answer)}</b>{' '}
+        <b>
+          {answer === null
+            ? words[passage.stage === null ? 'unarrived' : 'unanswered']
+            : verdictOf(answer)}
+        </b>{' '}
         <code lang="en">{answer?.message}</code>{' '}
         {answer !== null && origin !== '' && (answer.isForPage ? words.handed : words.hidden)}
       </p>
@@ -174,13 +197,16 @@ function Why(props: { passage: Passage; stage: Step | null; option: string; word
   const { passage, stage, option, words } = props;
   const step = passage.steps.find((one) => one.stage === stage);
   if (step === undefined) return <div />;
+  const facts = stage === 'authorization' ? decisionsOf(passage, words) : step.facts;
   return (
     <div className="pipeline-why">
       {option !== '' && <code>{option}</code>}
       <p>
         {words.stages[step.stage][1]} <b>{words.fates[step.fate]}</b>
       </p>
-      {step.facts.length > 0 && <pre lang="en">{step.facts.join('\n')}</pre>}
+      {facts.length > 0 && (
+        <pre lang={facts === step.facts ? 'en' : undefined}>{facts.join('\n')}</pre>
+      )}
       {step.changes.map(({ by, lines }) => (
         // Defaults are many, and always the same.
         <details

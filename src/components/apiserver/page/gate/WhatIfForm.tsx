@@ -5,6 +5,7 @@ import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { Speaker } from '../../../kubectl/types';
 import type { Action } from '../../../list';
 import type { Cast } from '../../gateScenery';
+import type { Passage } from '../../passages';
 import type { GateTexts } from './gateTexts';
 
 const METHODS = {
@@ -60,43 +61,78 @@ export function requestOf(wish: Wish, by: Speaker): Action {
   };
 }
 
+type Draft = Wish & { readonly who: string };
+
+/** The form begins as the request that is shown, if that was sent by hand and as far as its fields can say it. */
+export function draftOf(passage: Passage | null, cast: Cast): Draft {
+  // One that the document has made is what it is about.
+  const namespace =
+    cast.namespaces.findLast((one) => one !== 'default' && !one.startsWith('kube-')) ?? 'default';
+  const blank = { who: 'admin', verb: 'create', what: 'pod', name: 'test', namespace } as const;
+  if (!passage?.isMine) return blank;
+  const who = speakerOf(passage, cast);
+  const what = thingOf(passage);
+  if (what === undefined || !(passage.verb in METHODS)) return { ...blank, who };
+  return {
+    who,
+    what,
+    verb: passage.verb as Wish['verb'], // it has a method
+    name: passage.name || blank.name,
+    namespace: passage.namespace || namespace,
+  };
+}
+
+function speakerOf({ as, token, certificate, user }: Passage, { tokens }: Cast): string {
+  if (as !== '') return `as ${as}`;
+  if (tokens.some((one) => one.token === token)) return `token ${token}`;
+  if (token !== '') return user === '' ? 'wrong' : `as ${user}`;
+  if (certificate === '') return 'nobody';
+  return certificate === 'kubernetes-admin' ? 'admin' : `as ${certificate}`;
+}
+
+function thingOf({ resource, detail }: Passage): Wish['what'] | undefined {
+  if (resource !== 'pods')
+    return (['deployment', 'configmap', 'secret'] as const).find((one) => `${one}s` === resource);
+  if (detail === 'privileged: true') return 'privileged';
+  return Number(detail.replace('containerPort:', '')) > 65_535 ? 'invalid' : 'pod';
+}
+
 /** Time for the answer of a healthy server, in microseconds. */
 const ANSWERED = 200_000;
 
 /** Sends a real request, on a branch of the run. */
 export function WhatIfForm({
+  draft,
   cast,
   words,
   onSend,
 }: {
+  draft: Draft;
   cast: Cast;
   words: GateTexts;
   onSend: () => void;
 }) {
   const { store, session } = useOrrery();
   const canAct = useOrreryState(obstacleToActing) === 'none';
-  const [wish, setWish] = useState({
-    who: 'admin',
-    verb: 'create' as Wish['verb'],
-    what: 'pod' as Wish['what'],
-    name: 'test',
-    namespace: '',
-  });
-  const namespaces = [...new Set(['default', ...cast.namespaces])];
-  // One that the document has made is what it is about.
-  const namespace =
-    wish.namespace || (namespaces.findLast((one) => !one.startsWith('kube-')) ?? '');
-  const chosen = { ...wish, namespace };
+  // What was typed holds until another request is shown.
+  const basis = JSON.stringify(draft);
+  const [edited, setEdited] = useState({ basis, wish: draft });
+  if (edited.basis !== basis) setEdited({ basis, wish: draft });
+  const { wish } = edited;
+  const setWish = (next: Draft) => setEdited({ basis, wish: next });
+  const namespaces = [...new Set(['default', ...cast.namespaces, draft.namespace])];
+  const users = new Set(cast.users);
+  if (draft.who.startsWith('as ')) users.add(draft.who.slice('as '.length));
   const speakers: readonly (readonly [string, string, Speaker])[] = [
     ['admin', words.speakers.admin, undefined],
     ...cast.tokens.map(({ token, user }) => [`token ${token}`, user, { token }] as const),
     ['nobody', words.speakers.nobody, { anonymous: true }],
     ['wrong', words.speakers.wrong, { token: 'guessed' }],
-    ...cast.users.map((as) => [`as ${as}`, `--as ${as}`, { as }] as const),
+    ...[...users].map((as) => [`as ${as}`, `--as ${as}`, { as }] as const),
   ];
   async function send(): Promise<void> {
     onSend();
-    await session.act([requestOf(chosen, speakers.find(([key]) => key === wish.who)?.[2])]);
+    await session.act([requestOf(wish, speakers.find(([key]) => key === wish.who)?.[2])]);
     await session.settled();
     session.step({ at: store.getState().instant.at + ANSWERED });
   }
@@ -107,7 +143,7 @@ export function WhatIfForm({
     <select
       aria-label={words[field]}
       title={words[field]}
-      value={chosen[field]}
+      value={wish[field]}
       onChange={({ target }) => setWish({ ...wish, [field]: target.value })}
     >
       {choices.map(([value, text = value]) => (

@@ -14,7 +14,7 @@ import {
   widthOf,
   withSelection,
 } from '../clusterMarks';
-import { type GateTexts, SWITCHES, verdictOf } from './gateTexts';
+import { decisionsOf, type GateTexts, SWITCHES, verdictOf } from './gateTexts';
 
 /** The pipeline as a lesson tells it: who asks, five stations inside the API server, and its answer under them. */
 
@@ -213,7 +213,8 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
       ...rowsOf([term], { ...middle, y: y - radius - 18 }, type.small, 'detail'),
       ...rowsOf(notes, { ...middle, y: y + radius + 30 }, type.note, 'detail'),
     ];
-  const why = fate === 'ahead' ? [] : (step?.facts.slice(0, 1) ?? []);
+  const decided = station === 'authorization' && passage && decisionsOf(passage, texts).at(-1);
+  const why = fate === 'ahead' ? [] : decided ? [decided] : (step?.facts.slice(0, 1) ?? []);
   return {
     ...{ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
     id: `station-${station}`,

@@ -18,6 +18,16 @@ export function verdictOf({ code, reason }: NonNullable<Passage['answer']>): str
   return `${code} ${reason}`.trim();
 }
 
+/** What each mode of authorization has said, in turn. One that has no opinion gives no reason, so it is told here. */
+export function decisionsOf(passage: Passage, words: GateTexts): string[] {
+  return passage.decisions.map(({ mode, isAllowed, reason }) => {
+    if (reason !== '') return reason.startsWith(mode) ? reason : `${mode}: ${reason}`;
+    if (isAllowed) return `${mode}: Allow`;
+    if (mode === 'RBAC') return `RBAC: ${words.unbound(passage)}`;
+    return `${mode}: ${words.nodesOnly}`;
+  });
+}
+
 const en = {
   caption: 'A request on its way through the API server',
   server: 'API server',
@@ -96,6 +106,11 @@ const en = {
   noVariant: 'one option changed…',
   unanswered: 'no answer',
   verbatim: 'The answer, verbatim',
+  unarrived: 'sent, and not in a server',
+  unknown: 'not recognised',
+  nodesOnly: 'no opinion; it allows only what a kubelet needs.',
+  unbound: ({ user, verb, resource, namespace }: Passage) =>
+    `no binding gives ${user} ${verb} on ${resource}${namespace && ` in ${namespace}`}.`,
   whatIf: 'What if',
   who: 'Who',
   verb: 'Verb',
@@ -193,6 +208,11 @@ const ko: typeof en = {
   namespace: '네임스페이스',
   send: '보내기',
   speakers: { admin: '나(관리자)', nobody: '토큰 없이', wrong: '틀린 토큰' },
+  unarrived: '보냈지만 서버에는 없어요',
+  unknown: '알 수 없음',
+  nodesOnly: '의견 없음. kubelet에 필요한 것만 허용해요.',
+  unbound: ({ user, verb, resource, namespace }) =>
+    `${user}에게 ${namespace && `${namespace}의 `}${resource} ${verb} 권한을 주는 바인딩이 없어요.`,
   things: {
     pod: '파드',
     privileged: 'privileged 파드',
