@@ -152,7 +152,7 @@ function drawGhosts(canvas: HTMLElement, { ghosts, plotWidth }: Layout, lang: La
       fresh.append('path').attr('class', 'tl-ghost-line');
       fresh.append('path').attr('class', 'tl-ghost-marks');
       fresh.append('path').attr('class', 'tl-ghost-parting');
-      fresh.append('text').attr('text-anchor', 'end').attr('y', 4.5);
+      fresh.append('text').attr('text-anchor', 'end').attr('y', 2);
       return fresh;
     })
     .call(attrs, {
