@@ -364,10 +364,13 @@ interface Written {
 }
 
 /** Of all manifests of a scenario, each where the document says it first. */
-export function unmodelledIn({ cluster: { kube }, timeline }: Written): Refused[] {
+export function unmodelledIn(
+  { cluster: { kube }, timeline }: Written,
+  lang: 'en' | 'ko' = 'en',
+): Refused[] {
   const among = (objects: KubeSpec['objects'], ...place: Refused['path']) =>
     objects.flatMap((object, i) =>
-      unmodelledOf(object, kube).map((one) => ({
+      unmodelledOf(object, kube, lang).map((one) => ({
         ...one,
         path: [...place, 'objects', i, ...one.path],
       })),

@@ -18,7 +18,7 @@ export const texts = {
   },
   ko: {
     title: '이 문서에 적힌 일이 모두 일어나지는 않아요.',
-    places: (count: number) => `${count}곳 보기 (영문)`,
+    places: (count: number) => `${count}곳 보기`,
     dismiss: '이 메시지 숨기기',
   },
 } as const;
@@ -29,7 +29,8 @@ export default function Doubts() {
   const run = useOrreryState((state) => state.run);
   const isUntouched = useOrreryState(({ branches }) => branches.current === 'A');
   const source = useOrreryState(({ view }) => view.source);
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const words = texts[lang];
   const [said, setSaid] = useState<readonly string[]>([]);
   const [hidden, setHidden] = useState<unknown>(null);
   const scenario = run?.input.scenario;
@@ -39,7 +40,7 @@ export default function Doubts() {
     const found = [
       ...doubtsOf(run.input.scenario),
       ...gapsOf(run.input.scenario, run.lesson.steps),
-      ...[...(run.refused ?? []), ...unmodelledIn(run.input.scenario)].map((one) => ({
+      ...[...(run.refused ?? []), ...unmodelledIn(run.input.scenario, lang)].map((one) => ({
         ...one,
         atKey: false,
       })),
@@ -51,7 +52,7 @@ export default function Doubts() {
     return () => {
       isCurrent = false;
     };
-  }, [run, isUntouched, source]);
+  }, [run, isUntouched, source, lang]);
 
   if (said.length === 0 || !isUntouched || hidden === scenario) return null;
   return (
@@ -62,9 +63,11 @@ export default function Doubts() {
       {/* On a phone the list would leave no room for the run. */}
       <details open={window.innerWidth >= 640}>
         <summary>{words.places(said.length)}</summary>
-        <ul lang="en">
+        <ul>
           {said.map((one) => (
-            <li key={one}>{one}</li>
+            <li key={one} lang={/[가-힣]/.test(one) ? 'ko' : 'en'}>
+              {one}
+            </li>
           ))}
         </ul>
       </details>

@@ -247,6 +247,7 @@ timeline:
           volumes: [null, {secret: {secretName: s}}, {persistentVolumeClaim: {claimName: c}}],
           containers: [{image: "nginx:1.27"}, {image: "shop:1"}, {image: "a:broken"}, {image: "nginx:1.161"}]}}}}
 `);
+  expect(unmodelledIn(scenario, 'ko')[0]?.message).toMatch(/[가-힣]/);
   expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
     'objects.2.provisioner',
     'timeline.0.objects.0.spec.template.spec.containers.3.image',
