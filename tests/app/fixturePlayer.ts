@@ -155,6 +155,8 @@ export class FixturePlayer implements Player {
       apiAnswers: [],
       pipeline: {
         requests: [],
+        among: 'all',
+        search: '',
         passage: null,
         variant: null,
         options: [],
