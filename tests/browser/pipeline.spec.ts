@@ -24,13 +24,13 @@ test('a request is sent from the panel, says why it stops, and passes under anot
 test('a switch is turned from the picture, and another is found by the palette', async ({
   page,
 }) => {
-  await open(page, '#/s/options?t=25s&p=gate&free=1&lang=en');
+  await open(page, '#/s/options?t=40s&p=gate&free=1&lang=en');
   await expect(page.locator('.acting-tools summary').first()).toContainText('apiserver');
-  const mark = page.locator('[data-entity="switch-allow-privileged"]');
+  const mark = page.locator('[data-entity="switch-enable-admission-plugins"]');
   await mark.click();
-  await page.getByRole('textbox', { name: '--allow-privileged' }).fill('false');
+  await page.getByRole('textbox', { name: '--enable-admission-plugins' }).fill('Magic');
   await page.getByRole('button', { name: 'Restart with this' }).click();
-  await expect(mark).toContainText('false');
+  await expect(mark).toContainText('Magic');
   await mark.press('/');
   await page.getByRole('dialog').getByRole('combobox').fill('flag anonymous');
   await page.getByRole('option', { name: '--anonymous-auth' }).click();
