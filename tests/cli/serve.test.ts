@@ -20,7 +20,7 @@ const document = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
   metadata: { name: 'served', title: 'Served' },
-  cluster: { nodes: 1 },
+  cluster: { nodes: 1, apiserver: { tokens: 'tok-root,root,1,system:masters' } },
 };
 const PODS = '/api/v1/namespaces/default/pods';
 const pod = {
@@ -107,6 +107,29 @@ describe('npm run serve', () => {
     expect(session.live.deeds).toHaveLength(1);
   });
 
+  test('takes no token that another run of the document would give', async () => {
+    const [session, twin] = [await opening(), await opening()];
+    const post = async (to: Session, path: string, spec: object) =>
+      JSON.parse((await ask(to, path, { method: 'POST', body: JSON.stringify({ spec }) })).text)
+        .status;
+    const codeFor = async (token: string, path = '/api') =>
+      (await ask(session, path, { headers: { authorization: `Bearer ${token}` } })).code;
+    const issuing = '/api/v1/namespaces/default/serviceaccounts/default/token';
+    const { token } = await post(session, issuing, {});
+    expect(await codeFor(token)).toBe(200);
+    expect(await codeFor(token, PODS)).toBe(403);
+    expect(await codeFor(token, '/orrery/run')).toBe(401);
+    expect(await codeFor(`${session.token}:tok-root`, PODS)).toBe(200);
+    const review = await post(session, '/apis/authentication.k8s.io/v1/tokenreviews', { token });
+    expect(review.authenticated).toBe(true);
+    const saved = JSON.stringify(session.live.deeds);
+    expect(saved).not.toContain(session.token);
+    const [bare] = /eyJ[\w.-]+/.exec(saved) ?? expect.fail('no token in the run');
+    for (const guess of ['tok-root', bare, (await post(twin, issuing, {})).token])
+      expect(await codeFor(guess)).toBe(401);
+    expect(JSON.stringify(session.live.deeds)).toBe(saved);
+  });
+
   test('passes the bookmarks of a watch for pods on', async () => {
     const session = await opening();
     const watched = ask(session, `${PODS}?watch=1&allowWatchBookmarks=true&timeoutSeconds=65`);
@@ -126,7 +149,8 @@ describe('npm run serve', () => {
   test('saves what was asked as a scenario that is the same run', async () => {
     const { live, document: played } = await opening().then(async (session) => {
       await ask(session, PODS, { method: 'POST', body: JSON.stringify(pod) });
-      while (!session.live.advance(session.live.now + 5_000_000));
+      const end = session.live.now + 5_000_000;
+      while (!session.live.advance(end));
       await ask(session, `${PODS}/web`, { method: 'DELETE' });
       await ask(session, PODS, {
         headers: { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' },

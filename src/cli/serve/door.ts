@@ -6,6 +6,7 @@ import type { Caller, Exchange, LiveRun } from './liveRun';
 import { withProse } from './prose';
 import { isProtobuf, UnreadableBody, unpackProtobuf } from './protobuf';
 import { remarked } from './remarks';
+import { entering, leaving, type Visitor } from './tokens';
 
 /**
  * The API server's port, as it really is: HTTP in, HTTP out. Each request becomes a deed of the run, and its answer is
@@ -21,12 +22,11 @@ const METHODS: readonly string[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] sat
 /** Takes a request that may be made, and answers it when the run does. `onSent` hears of each line that has left. */
 export async function carry(
   live: LiveRun,
+  visitor: Visitor,
   request: IncomingMessage,
   response: ServerResponse,
   onSent: () => void = () => {},
   isVerbatim = false,
-  /** What it has shown, if not the session's own. */
-  token?: string,
 ): Promise<void> {
   const { method = 'GET', url = '/', headers } = request;
   if (!METHODS.includes(method)) {
@@ -42,7 +42,7 @@ export async function carry(
   await fetchYaml();
   let read: unknown;
   try {
-    read = readBody(body, headers['content-type'] ?? '');
+    read = entering(visitor, url, readBody(body, headers['content-type'] ?? ''));
   } catch (error) {
     if (!(error instanceof UnreadableBody)) throw error;
     refuse(response, 400, 'BadRequest', error.message);
@@ -50,7 +50,9 @@ export async function carry(
   }
   const asked = { method: method as Served, path: url };
   const { kube } = live.input.scenario.cluster;
-  const caller = callerOf(response, onSent, url.startsWith('/openapi/v3/') ? withProse : onWire);
+  const form = url.startsWith('/openapi/v3/') ? withProse : onWire;
+  const caller = callerOf(response, onSent, (said) => form(leaving(visitor, url, said)));
+  const { token } = visitor;
   const exchange: Exchange = live.request(
     {
       do: 'request',

@@ -1,15 +1,13 @@
-import { timingSafeEqual } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { createServer as createPort, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
-import { isOwnToken } from '../../components/apiserver/sim/access/authentication';
-import type { ApiServerState } from '../../components/apiserver/types';
 import { carry, refuse } from './door';
 import type { Follower } from './follower';
 import type { LiveRun } from './liveRun';
 import type { Pace } from './pace';
+import { visitorOf } from './tokens';
 
 interface Parts {
   readonly live: LiveRun;
@@ -99,17 +97,16 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
     }
     const isRun = path === RUN_PATH;
     if (isRun || API.test(path)) {
-      const isOwner = shows(request, token);
-      // The cluster judges its own tokens. Strangers leave no trace in the run: any page can make a browser ask here.
-      const other = /^bearer (\S{1,4000})$/i.exec(request.headers.authorization ?? '')?.[1];
-      if (!isOwner && (isRun || other === undefined || !knows(live, other))) {
+      const visitor = visitorOf(token, request.headers.authorization);
+      // Strangers leave no trace in the run: any page can make a browser ask here.
+      if (visitor === null || (isRun && visitor.token !== undefined)) {
         refuse(response, 401, 'Unauthorized', 'Unauthorized');
         return;
       }
       if (isRun && follower !== null) follower.tell(response);
       else {
         pace.catchUp();
-        await carry(live, request, response, onSent, isVerbatim, isOwner ? undefined : other);
+        await carry(live, visitor, request, response, onSent, isVerbatim);
         pace.stir();
       }
       return;
@@ -130,26 +127,8 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
   };
 }
 
-function knows({ present }: LiveRun, token: string): boolean {
-  return [...present.entities].some(
-    ([id, { state }]) => id.startsWith('apiserver/') && isOwnToken(state as ApiServerState, token),
-  );
-}
-
 function isOwnHost({ headers, socket }: IncomingMessage): boolean {
   return [ADDRESS, 'localhost'].some((name) => headers.host === `${name}:${socket.localPort}`);
-}
-
-function shows({ headers }: IncomingMessage, token: string): boolean {
-  const [given, wanted] = [headers.authorization ?? '', `Bearer ${token}`].map((text) =>
-    Buffer.from(text),
-  );
-  return (
-    given !== undefined &&
-    wanted !== undefined &&
-    given.length === wanted.length &&
-    timingSafeEqual(given, wanted)
-  );
 }
 
 function listen(server: Server, port: number): Promise<number | null> {

@@ -145,17 +145,8 @@ function base64(value: object): string {
 }
 
 /** The run's seed stands for the key that all its servers share. */
-function signatureOf({ state }: Pick<ServerTurn, 'state'>, payload: string): string {
+function signatureOf({ state }: ServerTurn, payload: string): string {
   return sha256Hex(`${state.seed}.${payload}`);
-}
-
-/** Whether a token is one of this cluster's at all, whatever has become of it since. */
-export function isOwnToken(state: ServerTurn['state'], token: string): boolean {
-  const [, payload = '', signature] = token.split('.');
-  return (
-    state.options.tokens.some((one) => one.token === token) ||
-    signature === signatureOf({ state }, payload)
-  );
 }
 
 /** Granted to clocks that differ (go-jose, jwt.DefaultLeeway). */
