@@ -1,18 +1,61 @@
 import { isSameJson } from '../../../../kernel/json';
-import type { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf } from '../../../../kube/api';
+import { SortedMap } from '../../../../kernel/sortedMap';
+import { keyOf, pathOf } from '../../../../kube/api';
+import type { Ask } from '../../../../kube/client/apiClient';
 import type { Change } from '../../../../kube/client/informer';
 import type { EndpointPort } from '../../../../kube/endpoints';
 import { selects } from '../../../../kube/labelSelectors';
-import type { Labels, Pod, Service } from '../../../../kube/types';
-import { knownIn } from '../owning';
+import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
+import { type Cache, known, knownIn, RESOURCES } from '../owning';
 import { hasEnded, isReady } from '../pods';
-import type { Desk, Job } from '../syncing';
+import { type Controller, controller, type Desk, type Job, type Sync } from '../syncing';
 
 /** Which pods stand behind a Service: what both controllers of endpoints share (k8s.io/endpointslice/util). */
 
+/** Both by Service. */
+export interface Records<W> {
+  /** By pod: when it had last become ready or not. */
+  readonly triggers: SortedMap<Labels>;
+  /** By what it tells that a cache has not heard of its last writes. */
+  readonly written: SortedMap<W>;
+}
+
+interface Publisher<W>
+  extends Omit<Controller<Records<W>>, 'workers' | 'retries' | 'memory' | 'sync'> {
+  publish(job: Job<Records<W>>, service: Service, pods: readonly Pod[]): Sync;
+  /** When the Service has gone; absent = that is left to the garbage collector. */
+  withdraw?(key: string): Sync;
+}
+
+/** A controller that writes down, in its own form, which pods each Service chooses. */
+export function publisher<W>({ publish, withdraw, hears, ...own }: Publisher<W>): Controller {
+  return controller<Records<W>>({
+    ...own,
+    workers: 5,
+    retries: 15,
+    memory: { triggers: SortedMap.of(), written: SortedMap.of() },
+    hears: { services: hearService, pods: hearPod, ...hears },
+    *sync(job) {
+      const { key, caches } = job;
+      const service = known(caches, 'services', key);
+      if (service === null) {
+        if (withdraw) yield* withdraw(key);
+        job.remember(({ triggers, written }) => ({
+          triggers: triggers.without(key),
+          written: written.without(key),
+        }));
+      } else if (choosesPods(service)) yield* publish(job, service, chosenBy(job, service));
+    },
+  });
+}
+
+export function creating(cache: Cache, body: KubeObject): Ask {
+  const { namespace } = body.metadata;
+  return { method: 'POST', path: pathOf(RESOURCES[cache], { namespace }), body };
+}
+
 /** Whoever has no selector writes the endpoints himself. */
-export function choosesPods({ spec }: Service): boolean {
+function choosesPods({ spec }: Service): boolean {
   return spec.type !== 'ExternalName' && Object.keys(spec.selector ?? {}).length > 0;
 }
 
@@ -20,11 +63,11 @@ function chooses({ spec }: Service, { metadata }: Pod): boolean {
   return selects({ matchLabels: spec.selector ?? {} }, metadata.labels);
 }
 
-export function chosenBy({ caches }: Pick<Desk, 'caches'>, service: Service): Pod[] {
+function chosenBy({ caches }: Pick<Desk, 'caches'>, service: Service): Pod[] {
   return knownIn(caches, 'pods', service.metadata.namespace).filter((pod) => chooses(service, pod));
 }
 
-export function hearService(
+function hearService(
   { type, object }: Change<Service>,
   desk: Pick<Desk, 'caches' | 'queue'>,
 ): void {
@@ -32,7 +75,7 @@ export function hearService(
 }
 
 /** GetServicesToUpdateOnPodChange. */
-export function hearPod(
+function hearPod(
   { type, object, before }: Change<Pod>,
   desk: Pick<Desk, 'caches' | 'queue'>,
 ): void {
@@ -92,19 +135,10 @@ export function labelsFrom({ metadata, spec }: Service): Labels {
   return spec.clusterIP === 'None' ? { ...labels, [HEADLESS]: '' } : labels;
 }
 
-export interface Triggers {
-  /** By Service and by pod: when it had last become ready or not. */
-  readonly triggers: SortedMap<Labels>;
-}
-
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 
 /** The annotation with the earliest change since the last sync; a pod that has gone leaves none (TriggerTimeTracker). */
-export function triggered<M extends Triggers>(
-  job: Job<M>,
-  service: Service,
-  pods: readonly Pod[],
-): Labels {
+export function triggered<W>(job: Job<Records<W>>, service: Service, pods: readonly Pod[]): Labels {
   const before = job.memory.triggers.get(job.key);
   const times = pods.map(({ metadata, status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');

@@ -1,6 +1,5 @@
 import { canonicalJson, isSameJson } from '../../../../kernel/json';
-import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf, pathOf } from '../../../../kube/api';
+import { keyOf } from '../../../../kube/api';
 import type { Ask } from '../../../../kube/client/apiClient';
 import type { Change } from '../../../../kube/client/informer';
 import {
@@ -16,31 +15,27 @@ import {
   getting,
   known,
   knownIn,
-  RESOURCES,
   referenceOf,
   updating,
 } from '../owning';
 import { isReady } from '../pods';
-import { ask, controller, type Desk, fail, isTerminating, type Job, type Sync } from '../syncing';
+import { ask, type Desk, fail, isTerminating, type Job, type Sync } from '../syncing';
 import {
   addressOf,
-  choosesPods,
-  chosenBy,
-  hearPod,
-  hearService,
+  creating,
   isListed,
   labelsFrom,
   portsOf,
+  publisher,
+  type Records,
   TRIGGER_TIME,
-  type Triggers,
   triggered,
   whereabouts,
 } from './backing';
 
-interface Memory extends Triggers {
-  /** By Service and by uid: the generation of a slice that it has written last (EndpointSliceTracker). */
-  readonly written: SortedMap<Readonly<Record<string, number>>>;
-}
+/** By uid: the generation of a slice that it has written last (EndpointSliceTracker). */
+type Generations = Readonly<Record<string, number>>;
+type Memory = Records<Generations>;
 /** No cache is new enough while it has a slice that was deleted. */
 const DELETED = Number.MAX_SAFE_INTEGER;
 
@@ -51,11 +46,9 @@ const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
 const MANAGER = 'endpointslice-controller.k8s.io';
 
 /** Lists the pods of each Service in slices, and writes as few of them as it can (k8s.io/endpointslice). */
-export const endpointSliceController = controller<Memory>({
+export const endpointSliceController = publisher<Generations>({
   name: 'endpointslice-controller',
   signs: 'endpoint-slice-controller',
-  workers: 5,
-  retries: 15,
   // Each write goes to every node, so it is slower to try again than others (defaultSyncBackOff).
   limiter: {
     type: 'maxOf',
@@ -64,10 +57,9 @@ export const endpointSliceController = controller<Memory>({
       { type: 'bucket', burst: 100, every: 100_000 },
     ],
   },
-  memory: { triggers: SortedMap.of(), written: SortedMap.of() },
-  hears: { services: hearService, pods: hearPod, endpointslices: hearSlice },
+  hears: { endpointslices: hearSlice },
   reads: ['nodes'],
-  sync,
+  publish,
 });
 
 /** '' = it is somebody else's slice. */
@@ -96,16 +88,8 @@ function hearSlice({ type, object, before }: Change<EndpointSlice>, desk: Desk<M
   if (is !== '' && generation > (desk.memory.written.get(is)?.[uid] ?? 0)) desk.queue(is, SECOND);
 }
 
-function* sync(job: Job<Memory>): Sync {
+function* publish(job: Job<Memory>, service: Service, pods: readonly Pod[]): Sync {
   const { key, caches, memory } = job;
-  const service = known(caches, 'services', key);
-  // Its slices are the garbage collector's.
-  if (service === null)
-    return job.remember(({ triggers, written }) => ({
-      triggers: triggers.without(key),
-      written: written.without(key),
-    }));
-  if (!choosesPods(service)) return;
   const slices = knownIn(caches, 'endpointslices', service.metadata.namespace).filter(
     (slice) => serviceOf(slice) === key,
   );
@@ -114,7 +98,6 @@ function* sync(job: Job<Memory>): Sync {
     if (generation === DELETED ? seen.has(uid) : generation > (seen.get(uid) ?? 0))
       yield* fail('EndpointSlice informer cache is out of date');
   for (const [uid, generation] of seen) track(job, key, uid, generation);
-  const pods = chosenBy(job, service);
   const { groups, errors } = grouped(job, service, pods);
   const staying = slices.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const plan = planned(service, groups, staying);
@@ -264,11 +247,7 @@ function planned(
 }
 
 const ASKS: Readonly<Record<keyof Plan, (slice: EndpointSlice) => Ask>> = {
-  create: (body) => ({
-    method: 'POST',
-    path: pathOf(RESOURCES.endpointslices, { namespace: body.metadata.namespace }),
-    body,
-  }),
+  create: (slice) => creating('endpointslices', slice),
   update: (slice) => updating('endpointslices', slice),
   delete: (slice) => ({ ...getting('endpointslices', keyOf(slice)), method: 'DELETE' }),
 };

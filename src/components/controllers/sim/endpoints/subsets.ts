@@ -1,47 +1,37 @@
 import { canonicalJson, isSameJson } from '../../../../kernel/json';
-import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf, pathOf } from '../../../../kube/api';
+import { keyOf } from '../../../../kube/api';
 import type { Change } from '../../../../kube/client/informer';
 import type { EndpointPort, Endpoints } from '../../../../kube/endpoints';
 import { isSince } from '../../../../kube/release';
 import type { Pod, Service } from '../../../../kube/types';
-import { getting, known, RESOURCES, updating } from '../owning';
+import { getting, known, updating } from '../owning';
 import { isReady } from '../pods';
-import { ask, controller, fail, isTerminating, type Job, must, type Sync } from '../syncing';
+import { ask, fail, isTerminating, type Job, must, type Sync } from '../syncing';
 import {
   addressOf,
-  choosesPods,
-  chosenBy,
-  hearPod,
-  hearService,
+  creating,
   isListed,
   labelsFrom,
   portsOf,
+  publisher,
+  type Records,
   TRIGGER_TIME,
-  type Triggers,
   triggered,
   whereabouts,
 } from './backing';
 
-interface Memory extends Triggers {
-  /** Versions that it has written over: a cache that still has one is behind. */
-  readonly replaced: SortedMap<string>;
-}
+/** The version that it has written over: a cache that still has it is behind. */
+type Memory = Records<string>;
 
 const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
 const SIGNATURE = 'endpoint-controller';
 
 /** Keeps one Endpoints object for each Service, under its name (pkg/controller/endpoint). */
-export const endpointsController = controller<Memory>({
+export const endpointsController = publisher<string>({
   name: 'endpoints-controller',
   account: SIGNATURE,
   signs: SIGNATURE,
-  workers: 5,
-  retries: 15,
-  memory: { triggers: SortedMap.of(), replaced: SortedMap.of() },
   hears: {
-    services: hearService,
-    pods: hearPod,
     endpoints: ({ type, object }: Change, desk) => {
       const key = keyOf(object);
       // Its Service may have gone while nobody led (checkLeftoverEndpoints).
@@ -51,41 +41,34 @@ export const endpointsController = controller<Memory>({
       if (type === 'deleted' || isLeft) desk.queue(key);
     },
   },
-  sync,
+  publish,
+  *withdraw(key) {
+    const answer = yield* ask({ ...getting('endpoints', key), method: 'DELETE' });
+    if (answer.code !== 404) yield* must(answer);
+  },
 });
 
 /** Addresses in one object (maxCapacity). */
 const CAPACITY = 1000;
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
 
-function* sync(job: Job<Memory>): Sync {
+function* publish(job: Job<Memory>, service: Service, pods: readonly Pod[]): Sync {
   const { key, caches } = job;
-  const service = known(caches, 'services', key);
-  if (service === null) {
-    const answer = yield* ask({ ...getting('endpoints', key), method: 'DELETE' });
-    if (answer.code !== 404) yield* must(answer);
-    return job.remember(({ triggers, replaced }) => ({
-      triggers: triggers.without(key),
-      replaced: replaced.without(key),
-    }));
-  }
-  if (!choosesPods(service)) return;
   const before = known(caches, 'endpoints', key);
   const version = before?.metadata.resourceVersion ?? '';
-  if (job.memory.replaced.get(key) === version)
+  if (job.memory.written.get(key) === version)
     yield* fail(
       `endpoints informer cache is out of date, resource version ${version} already processed for endpoints ${key}`,
     );
-  const next = wanted(job, service, before);
+  const next = wanted(job, service, pods, before);
   const counting = ({ subsets = [], metadata: { labels = {}, annotations } }: Endpoints) => [
     subsets,
     labels,
     annotations?.[OVER_CAPACITY],
   ];
   if (before !== null && isSameJson(counting(before), counting(next))) return;
-  const path = pathOf(RESOURCES.endpoints, { namespace: service.metadata.namespace });
   const { error, body } = yield* ask(
-    before === null ? { method: 'POST', path, body: next } : updating('endpoints', next),
+    before === null ? creating('endpoints', next) : updating('endpoints', next),
   );
   if (isTerminating(body)) return;
   if (error !== '') {
@@ -97,12 +80,16 @@ function* sync(job: Job<Memory>): Sync {
     yield* fail(error);
   }
   if (before !== null && (body as Endpoints).metadata.resourceVersion !== version)
-    job.remember((memory) => ({ ...memory, replaced: memory.replaced.with(key, version) }));
+    job.remember((memory) => ({ ...memory, written: memory.written.with(key, version) }));
 }
 
-function wanted(job: Job<Memory>, service: Service, before: Endpoints | null): Endpoints {
+function wanted(
+  job: Job<Memory>,
+  service: Service,
+  pods: readonly Pod[],
+  before: Endpoints | null,
+): Endpoints {
   const { name, namespace } = service.metadata;
-  const pods = chosenBy(job, service);
   const all = subsetsOf(service, pods);
   const isOver = total(all, 'addresses') + total(all, 'notReadyAddresses') > CAPACITY;
   const { [TRIGGER_TIME]: _, [OVER_CAPACITY]: __, ...kept } = before?.metadata.annotations ?? {};
