@@ -11,8 +11,14 @@ export const nodeKind = kind({
   isNamespaced: false,
   prefix: '/registry/minions/',
   shortNames: ['no'],
-  defaulted: (object) =>
-    (object as Partial<Node>).spec === undefined ? ({ ...object, spec: {} } as Node) : object,
+  defaulted: (object) => {
+    const { spec, status } = object as Partial<Node>;
+    const node = spec === undefined ? ({ ...object, spec: {} } as Node) : object;
+    // SetDefaults_NodeStatus
+    return status?.capacity !== undefined && status.allocatable === undefined
+      ? ({ ...node, status: { ...status, allocatable: status.capacity } } as Node)
+      : node;
+  },
   // A kubelet registers its node together with how it is.
   created: (object) =>
     (object as Partial<Node>).status === undefined ? ({ ...object, status: {} } as Node) : object,

@@ -102,7 +102,21 @@ function hearNode({ type, object, before }: Change<Node>, desk: Desk<Memory>): v
   }
   if (readyOf(object)?.lastHeartbeatTime !== readyOf(before)?.lastHeartbeatTime)
     hearBeat(name, desk);
-  if (ownTaints(object, 'NoSchedule').join() !== wantedTaints(object).join()) desk.queue(name);
+  if (
+    ownTaints(object, 'NoSchedule').join() !== wantedTaints(object).join() ||
+    staleLabels(object).length > 0
+  )
+    desk.queue(name);
+}
+
+/** Old manifests still choose nodes by the beta labels, which follow the stable ones (reconcileNodeLabels). */
+function staleLabels({ metadata: { labels = {} } }: Node): (readonly [string, string])[] {
+  return ['kubernetes.io/os', 'kubernetes.io/arch'].flatMap((key) => {
+    const value = labels[key];
+    return value === undefined || value === labels[`beta.${key}`]
+      ? []
+      : [[`beta.${key}`, value] as const];
+  });
 }
 
 function hearPod({ object, before }: Change<Pod>, desk: Desk<Memory>): void {
@@ -139,8 +153,15 @@ function* markNotReady(job: Job<Memory>, pod: Pod): Sync<string> {
 /** Every node begins with a NoSchedule taint, which goes when its kubelet is ready (doNoScheduleTaintingPass). */
 function* syncNode(job: Job<Memory>): Sync {
   const node = known(job.caches, 'nodes', job.key);
-  if (node !== null && (yield* retaint(job, node, 'NoSchedule', wantedTaints)) === null)
+  if (node === null) return;
+  if ((yield* retaint(job, node, 'NoSchedule', wantedTaints)) === null)
     yield* fail(`failed to swap taints of node ${job.key}`);
+  const stale = staleLabels(node);
+  if (stale.length === 0) return;
+  const { error } = yield* ask(
+    patching('nodes', node, { metadata: { labels: Object.fromEntries(stale) } }),
+  );
+  if (error !== '') yield* fail(error);
 }
 
 /** Keys of the NoSchedule taints that a node's state asks for, sorted. */
