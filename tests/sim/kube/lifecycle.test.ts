@@ -146,25 +146,33 @@ it('pods of a node that is deleted go after their quarantine', () => {
 it.each([
   [0, 5],
   [2, 10],
-])(
-  'a namespace with %i pods is emptied for good after %i s, and goes with all that was in it',
-  (replicas, seconds) => {
-    const cluster = clusterOf(1);
-    const metadata = { name: 'e' };
-    cluster.create('/api/v1/namespaces', { metadata });
-    cluster.create('/apis/apps/v1/namespaces/e/deployments', web(replicas));
-    cluster.create('/apis/coordination.k8s.io/v1/namespaces/e/leases', { metadata, spec: {} });
-    cluster.create('/api/v1/namespaces/e/services', { metadata, spec: { ports: [{ port: 80 }] } });
-    cluster.for(3);
-    cluster.ask('DELETE', '/api/v1/namespaces/e');
-    cluster.for(11);
-    expect(secondsTo(cluster, 'emptying', 'asked')).toBe(seconds);
-    // A pass asks for every kind that there is, one after the other.
-    expect(secondsTo(cluster, 'emptied', 'asked') - seconds).toBeLessThanOrEqual(1);
-    const left = cluster
-      .stored('/registry/')
-      .filter((one) => (one.metadata.namespace ?? one.metadata.name) === 'e');
-    expect(left).toEqual([]);
-    expect(readyOn(cluster)).toEqual(['node-a']);
-  },
-);
+])('a namespace with %i pods is gone after %i s, with all that was in it', (replicas, seconds) => {
+  const cluster = clusterOf(1);
+  const metadata = { name: 'e' };
+  cluster.create('/api/v1/namespaces', { metadata });
+  cluster.create('/apis/apps/v1/namespaces/e/deployments', web(replicas));
+  cluster.create('/apis/coordination.k8s.io/v1/namespaces/e/leases', { metadata, spec: {} });
+  cluster.create('/api/v1/namespaces/e/services', { metadata, spec: { ports: [{ port: 80 }] } });
+  cluster.for(3);
+  cluster.ask('DELETE', '/api/v1/namespaces/e');
+  cluster.for(11);
+  expect(secondsTo(cluster, 'emptied', 'asked')).toBe(seconds);
+  const left = cluster
+    .stored('/registry/')
+    .filter((one) => (one.metadata.namespace ?? one.metadata.name) === 'e');
+  expect(left).toEqual([]);
+  expect(readyOn(cluster)).toEqual(['node-a']);
+});
+
+it('a node made by hand offers all that it has, and gets its beta labels', () => {
+  const cluster = new KubeCluster({ cluster: { nodes: 0, etcd: { members: 1 } } });
+  const metadata = { name: 'n', labels: { 'kubernetes.io/arch': 'arm64' } };
+  cluster.create('/api/v1/nodes', { metadata, status: { capacity: { cpu: '2' } } });
+  cluster.for(1);
+  expect(nodes(cluster)).toMatchObject([
+    {
+      metadata: { labels: { 'beta.kubernetes.io/arch': 'arm64' } },
+      status: { allocatable: { cpu: '2' } },
+    },
+  ]);
+});

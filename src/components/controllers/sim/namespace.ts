@@ -6,7 +6,7 @@ import { sinceStart, timestamp } from '../../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../../kube/types';
 import { aggregated, getting, known, updating } from './owning';
 import { hasEnded } from './pods';
-import { ask, controller, fail, type Job, must, type Sync } from './syncing';
+import { ask, controller, fail, type Job, must, type Sync, together } from './syncing';
 
 const SECOND = 1_000_000;
 
@@ -161,12 +161,13 @@ function* empty(job: Job<null>, since: string): Sync<Left> {
   const stale: string[] = [];
   const kinds = [...(yield* discover('/api', stale)), ...(yield* discover('/apis', stale))];
   const left: Left = { resources: [], finalizers: [], errors: [], stale, seconds: 0 };
-  for (const kind of [...kinds.filter(isPods), ...kinds.filter((one) => !isPods(one))]) {
-    const error = yield* clear(job, kind, since, left);
-    if (error !== '') left.errors.push(error);
+  for (const some of [kinds.filter(isPods), kinds.filter((one) => !isPods(one))]) {
     // No pod outlives what it needs or what guards it; the conditions keep quiet about it (OrderedNamespaceDeletion).
-    if (isPods(kind) && left.resources.length > 0 && isSince(job.release, 33))
+    if (left.resources.length > 0 && isSince(job.release, 33))
       return { ...left, resources: [], finalizers: [] };
+    // The real one takes them in turn, over loopback. Links here are slow enough to be seen: a pass would take seconds.
+    const errors = yield* together(some.map((kind) => clear(job, kind, since, left)));
+    left.errors.push(...errors.filter((error) => error !== ''));
   }
   return left;
 }
