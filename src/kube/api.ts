@@ -33,6 +33,17 @@ export interface ApiRequest {
   readonly headers?: Readonly<Record<string, string>>;
   /** JSON, never changed by whoever gets it. */
   readonly body?: unknown;
+  /**
+   * Not of Kubernetes, and not to be had by HTTP: this list or watch of namespaces stands in for the garbage collector's
+   * idle ones of all kinds but these. It is told when one of them is needed, so a run that needs none pays for none.
+   */
+  readonly standsIn?: readonly (Resource & { readonly namespace?: string })[];
+}
+
+/** What a list or a watch that `standsIn` hears beside its own. */
+export interface Needed {
+  /** Kinds with an object that has owners, or is kept by a finalizer. */
+  readonly needed?: readonly Resource[];
 }
 
 /** The whole answer; of a watch, that it has begun. */
@@ -55,7 +66,7 @@ export interface WatchedChange {
 }
 
 /** Lines of a watch's stream. */
-export interface ApiWatch {
+export interface ApiWatch extends Needed {
   readonly type: 'ApiWatch';
   /** Of the request that has opened it. */
   readonly id: string;

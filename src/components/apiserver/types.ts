@@ -380,7 +380,7 @@ export type Verdict =
 /** What a client wants in place of objects; '' = themselves. */
 export type Form = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
 
-export interface Watcher {
+export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
   /** Of its request. */
   readonly id: string;
   readonly client: EntityId;

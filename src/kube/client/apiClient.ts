@@ -47,7 +47,7 @@ export interface Call {
 }
 
 /** What a request needs to say; the connection adds the rest. */
-export interface Ask {
+export interface Ask extends Pick<ApiRequest, 'standsIn'> {
   readonly method: Method;
   readonly path: string;
   readonly body?: unknown;
@@ -93,7 +93,7 @@ export interface Informer extends Wanted {
   /** Id of the request whose stream it reads; '' = none. */
   readonly stream: string;
 }
-export interface Wanted extends Resource, Pick<Ask, 'credentials'> {
+export interface Wanted extends Resource, Pick<Ask, 'credentials' | 'standsIn'> {
   /** All namespaces without one. */
   readonly namespace?: string;
   /** `fieldSelector=spec.nodeName%3Dnode-a`; '' = all. */

@@ -163,11 +163,12 @@ function list<S extends Connected>(turn: Turn<S>, name: string, since: string): 
 }
 
 function reading<S extends Connected>(turn: Turn<S>, name: string, query: string) {
-  const { credentials } = informerOf(turn, name);
+  const { credentials, standsIn } = informerOf(turn, name);
   return {
     method: 'GET',
     path: pathTo(turn, name, query),
     ...(credentials && { credentials }),
+    ...(standsIn && { standsIn }),
   } as const;
 }
 

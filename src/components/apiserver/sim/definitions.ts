@@ -69,7 +69,8 @@ export function anyKindOfKey(turn: ServerTurn, key: string): Kind | null {
   const known = kindOfKey(key);
   if (known !== null) return known;
   const [, , group, resource] = key.split('/');
-  return kindsNamed(turn, resource, group)[0] ?? null;
+  const versions = kindsNamed(turn, resource, group);
+  return versions.find(({ custom }) => custom?.isServed) ?? versions[0] ?? null;
 }
 
 /** Ends the watches of kinds that are no longer what they were. Returns whether the controllers may have work. */

@@ -62,7 +62,7 @@ export function ending(
   if (kind === definitionKind && before.metadata.deletionTimestamp === undefined)
     return endingDefinition(turn, before as Definition);
   if (kind.type === 'Namespace') return endingNamespace(turn, before as Namespace);
-  const finalizers = finalizersFor(before.metadata.finalizers ?? [], options);
+  const finalizers = finalizersFor(kind, before.metadata.finalizers ?? [], options);
   const told = flight.info.subresource === 'eviction' ? evicted(turn, before as Pod) : before;
   const marked = kind.grace === null ? null : gracefully(turn, told, kind.grace, options);
   if (marked === before) return before;
@@ -113,9 +113,12 @@ const FOREGROUND = 'foregroundDeletion';
 
 /** Whether its dependants stay or go first is told to the garbage collector by finalizers (deletionFinalizersForGarbageCollection). */
 function finalizersFor(
+  { type }: Kind,
   before: readonly string[],
   { propagationPolicy, orphanDependents }: DeleteOptions,
 ): readonly string[] {
+  // Nobody would take them off again (core/event/strategy.go, DefaultGarbageCollectionPolicy).
+  if (type === 'Event') return before;
   const policy = propagationPolicy ?? (orphanDependents === true ? 'Orphan' : '');
   const wanted = policy === 'Orphan' ? ORPHAN : policy === 'Foreground' ? FOREGROUND : '';
   // Without a policy what stands there counts.

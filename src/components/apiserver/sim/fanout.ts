@@ -1,5 +1,5 @@
 import type { SortedMap } from '../../../kernel/sortedMap';
-import type { ApiWatch, WatchedChange } from '../../../kube/api';
+import type { ApiWatch, Resource, WatchedChange } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import { isMet, parseSelector } from '../../../kube/labelSelectors';
 import type { KubeObject, Requirement } from '../../../kube/types';
@@ -7,7 +7,7 @@ import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
 import { record } from './audit';
 import { objectsUnder } from './cache';
-import { type ServerTurn, withVersion } from './etcd';
+import { REGISTRY, type ServerTurn, withVersion } from './etcd';
 import { expired } from './status';
 import { changeInForm } from './table';
 
@@ -132,8 +132,16 @@ function existing(turn: ServerTurn, watcher: Watcher, filter: Filter): readonly 
 export function tellWatchers(
   turn: ServerTurn,
   changes: readonly CacheChange[],
-  kindOf: (key: string) => Kind | null,
+  kindOf: KindOf,
 ): void {
+  const tied = changes.flatMap(({ key, object, before }) =>
+    object !== null && isTied(object) && !(before && isTied(before))
+      ? [[key, object] as const]
+      : [],
+  );
+  if (tied.length > 0)
+    for (const watcher of turn.state.watchers.get(`${REGISTRY}namespaces/`) ?? [])
+      tellNeeded(turn, watcher, tied, kindOf);
   const news = new Map<Watcher, WatchedChange[]>();
   for (const change of changes) {
     const kind = kindOf(change.key);
@@ -149,6 +157,49 @@ export function tellWatchers(
       }
   }
   for (const [watcher, events] of news) tell(turn, watcher, events);
+}
+
+/** Whether the garbage collector may have to do something about it; it ignores events (DefaultIgnoredResources). */
+function isTied({ kind, metadata }: KubeObject): boolean {
+  const { ownerReferences, deletionTimestamp } = metadata;
+  return (ownerReferences !== undefined || deletionTimestamp !== undefined) && kind !== 'Event';
+}
+
+type KindOf = (key: string) => Kind | null;
+type Stored = Iterable<readonly [key: string, object: KubeObject]>;
+
+/** Kinds among these objects for which a stand-in will not do any more. */
+export function neededBy(
+  { standsIn }: Pick<Watcher, 'standsIn'>,
+  objects: Stored,
+  kindOf: KindOf,
+): Resource[] {
+  if (standsIn === undefined) return [];
+  const kinds = new Set<Kind>();
+  for (const [key, object] of objects) {
+    const kind = isTied(object) ? kindOf(key) : null;
+    if (kind === null) continue;
+    const { namespace } = object.metadata;
+    const isFollowed = standsIn.some(
+      (one) =>
+        one.resource === kind.resource &&
+        one.apiVersion === kind.apiVersion &&
+        (one.namespace ?? namespace) === namespace,
+    );
+    if (!isFollowed) kinds.add(kind);
+  }
+  return [...kinds].map(({ apiVersion, resource }) => ({ apiVersion, resource }));
+}
+
+export function tellNeeded(
+  turn: ServerTurn,
+  watcher: Watcher,
+  objects: Stored,
+  kindOf: KindOf,
+): void {
+  const needed = neededBy(watcher, objects, kindOf);
+  const body: ApiWatch = { type: 'ApiWatch', id: watcher.id, events: [], needed };
+  if (needed.length > 0) turn.effects.push({ kind: 'send', to: watcher.client, body });
 }
 
 /** An object that comes into what is watched is new there, and one that leaves it is gone. */

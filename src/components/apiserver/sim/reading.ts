@@ -10,8 +10,9 @@ import type { Kind } from '../kinds/kind';
 import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
 import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
+import { anyKindOfKey } from './definitions';
 import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
-import { fieldsOf, filterOf, openWatcher } from './fanout';
+import { fieldsOf, filterOf, neededBy, openWatcher, tellNeeded } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
 import { formOf } from './table';
@@ -98,11 +99,15 @@ function list(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     askEtcd(turn, { ...rangeOf({ key, end }), countOnly: true }, 'revision', request.id);
     return WAITS;
   }
-  const needed = resourceVersion === '' ? (flight.revision ?? 0) : asked;
-  if (cache.revision < needed) return waitFor(turn, flight, needed);
+  const least = resourceVersion === '' ? (flight.revision ?? 0) : asked;
+  if (cache.revision < least) return waitFor(turn, flight, least);
   const items = objectsUnder(turn, kind.prefix).filter(filterOf(kind, info));
   const body = listOf(kind, info, items, { revision: cache.revision, count: items.length });
-  return { event: 'ANSWERED', reply: { code: 200, body } };
+  const needed = neededBy(request, cache.objects, (key) => anyKindOfKey(turn, key));
+  return {
+    event: 'ANSWERED',
+    reply: { code: 200, body: needed.length > 0 ? { ...body, needed } : body },
+  };
 }
 
 /** A reader waits so long for the cache, and asks how far it is each 100 ms (cacher/watch_cache.go, blockTimeout; progress.go). */
@@ -265,6 +270,7 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     info,
     from: startsWhole ? 0 : asked,
     ...(turn.state.options.audit !== null && { audited: flight }),
+    ...(request.standsIn && { standsIn: request.standsIn }),
     wantsBookmarks: allowWatchBookmarks === 'true',
     form: formOf(request.headers?.accept),
   };
@@ -281,6 +287,7 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   turn.state = { ...turn.state, inFlight };
   const seconds = Number(timeoutSeconds ?? 0);
   openWatcher(turn, watcher, seconds > 0 ? seconds * 1_000_000 : longWatch(turn));
+  tellNeeded(turn, watcher, turn.state.cache.objects, (key) => anyKindOfKey(turn, key));
   return WAITS;
 }
 

@@ -1,9 +1,12 @@
 import { SortedMap } from '../../../kernel/sortedMap';
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
+import { type ApiClientHears, keyOf, type Needed, pathOf, type Resource } from '../../../kube/api';
+import type { Ask } from '../../../kube/client/apiClient';
+import { type Change, follow, unfollow } from '../../../kube/client/informer';
+import type { Turn } from '../../../kube/daemon';
 import type { KubeObject, OwnerReference } from '../../../kube/types';
-import { type Cache, getting, known, patching, RESOURCES } from './owning';
-import { ask, controller, type Desk, type Job, must, type Sync } from './syncing';
+import type { ControllersState } from '../types';
+import { type Cache, known, RESOURCES, STRATEGIC } from './owning';
+import { ask, controller, type Desk, fail, type Job, must, type Sync } from './syncing';
 
 /**
  * Deletes what has lost its owners (pkg/controller/garbagecollector). How far the owner itself has to wait for that, its
@@ -16,10 +19,18 @@ export const garbageCollector = controller<Graph>({
   retries: Number.POSITIVE_INFINITY,
   // Each deletion takes two requests (startGarbageCollectorController).
   rate: { burst: 30, every: 25_000 },
-  memory: { dependents: SortedMap.of(), absent: [] },
+  memory: { dependents: SortedMap.of(), absent: [], waiting: SortedMap.of(), mapped: {} },
   hears: Object.fromEntries(
     Object.keys(RESOURCES).map((cache) => [cache, hear] as const),
   ) as Record<Cache, typeof hear>,
+  hearsOwn: (change, desk) => {
+    if (isMonitor(change.informer)) hear(change, desk);
+  },
+  // With half a graph it would let an owner go whose dependants were to be orphaned.
+  awaitsOwn: ({ caches, now }) =>
+    Object.entries(caches.informers).some(
+      ([name, { hasSynced, heardAt }]) => !hasSynced && isMonitor(name) && now < heardAt + PATIENCE,
+    ),
   sync,
 });
 
@@ -29,36 +40,66 @@ interface Graph {
   readonly dependents: SortedMap<true>;
   /** Uids of owners that do not exist, newest last: nobody has to ask again. */
   readonly absent: readonly string[];
+  /** By their uids: keys of owners that wait for their dependants. */
+  readonly waiting: SortedMap<string>;
+  /** What discovery has said of owners' kinds, by `batch/v1/Job`. */
+  readonly mapped: Readonly<Record<string, Mapping>>;
 }
+interface Mapping extends Resource {
+  readonly isNamespaced: boolean;
+}
+const SECOND = 1_000_000;
+/** So long it waits for a cache (startGarbageCollectorController, syncPeriod). */
+const PATIENCE = 30 * SECOND;
 /** So many are remembered (garbagecollector.go, NewReferenceCache). */
 const REMEMBERED = 500;
 
 const FOREGROUND = 'foregroundDeletion';
 const ORPHAN = 'orphan';
 
-/** Owners that lie in no namespace. */
-const OF_CLUSTER: Readonly<Record<string, Cache>> = {
-  Node: 'nodes',
-  ClusterRole: 'clusterroles',
-  PersistentVolume: 'persistentvolumes',
-  StorageClass: 'storageclasses',
-  CSINode: 'csinodes',
-  PriorityClass: 'priorityclasses',
+/** Owners that the cluster's own programs name; for all others it asks discovery. */
+const USUAL: Graph['mapped'] = {
+  'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
+  'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
+  'v1/Service': { ...RESOURCES.services, isNamespaced: true },
+  'apps/v1/ReplicaSet': { ...RESOURCES.replicasets, isNamespaced: true },
+  'apps/v1/Deployment': { ...RESOURCES.deployments, isNamespaced: true },
+  'apps/v1/DaemonSet': { ...RESOURCES.daemonsets, isNamespaced: true },
 };
-/** Owners that can be asked for, by their kinds. */
-const OWNERS: Readonly<Record<string, Cache>> = {
-  Pod: 'pods',
-  Service: 'services',
-  ConfigMap: 'configmaps',
-  ServiceAccount: 'serviceaccounts',
-  ReplicaSet: 'replicasets',
-  Deployment: 'deployments',
-  DaemonSet: 'daemonsets',
-  ControllerRevision: 'controllerrevisions',
-  PodDisruptionBudget: 'poddisruptionbudgets',
-  PersistentVolumeClaim: 'persistentvolumeclaims',
-  ...OF_CLUSTER,
-};
+
+function mappingOf({ mapped }: Graph, { apiVersion, kind }: OwnerReference): Mapping | undefined {
+  const name = `${apiVersion}/${kind}`;
+  return USUAL[name] ?? mapped[name];
+}
+
+/** The cache that controllers share, or else a monitor, which is one of its own: `jobs.v1.batch`. */
+function cacheFor({ apiVersion, resource }: Resource): string {
+  const shared = RESOURCES[resource as Cache];
+  if (shared?.apiVersion === apiVersion && shared.namespace === undefined) return resource;
+  return [resource, ...apiVersion.split('/').reverse()].join('.');
+}
+
+function isMonitor(cache: string): boolean {
+  return cache.includes('.') && !cache.includes('/');
+}
+
+/** Begins the monitors that are needed now, and ends one whose kind is not served any more; true = that was all. */
+export function tendMonitors(turn: Turn<ControllersState>): boolean {
+  const heard = turn.event.body as ApiClientHears; // others have none of its types
+  if (heard.type !== 'ApiResponse' && heard.type !== 'ApiWatch') return false;
+  const { needed } = (heard.type === 'ApiWatch' ? heard : (heard.body ?? {})) as Needed;
+  const isGone = heard.type === 'ApiResponse' && heard.code === 404;
+  if (needed === undefined && !isGone) return false;
+  const { calls, informers } = turn.state.connection;
+  const asked = calls.find(({ request }) => request.id === heard.id);
+  if (asked?.request.standsIn !== undefined)
+    for (const kind of needed ?? [])
+      if (!(cacheFor(kind) in informers)) follow(turn, cacheFor(kind), { ...kind, query: '' });
+  const { informer = '' } = (asked?.what ?? {}) as { readonly informer?: string };
+  if (!isGone || !isMonitor(informer)) return false;
+  unfollow(turn, informer);
+  return true;
+}
 
 function owners({ metadata }: KubeObject): readonly OwnerReference[] {
   return metadata.ownerReferences ?? [];
@@ -89,16 +130,27 @@ function hear({ informer, type, object, before }: Change, desk: Desk<Graph>): vo
     const dependents = dependentsOf(desk.memory, gone);
     if (dependents.length > 0) desk.remember((graph) => withAbsent(graph, gone.metadata.uid));
     for (const dependent of dependents) desk.queue(dependent);
-    // It may have been the last that an owner was waiting for.
-    for (const owner of owners(gone)) {
-      const place = `${OWNERS[owner.kind]}/${ownerKey(gone, owner)}`;
-      const found = objectOf(desk, place);
-      if (found !== null && isGoing(found, FOREGROUND)) desk.queue(place);
-    }
+  }
+  const { uid } = object.metadata;
+  const waits = type !== 'deleted' && isGoing(object, FOREGROUND);
+  if (waits !== desk.memory.waiting.has(uid))
+    desk.remember((graph) => ({
+      ...graph,
+      waiting: waits ? graph.waiting.with(uid, key) : graph.waiting.without(uid),
+    }));
+  // It may have been the last that an owner was waiting for.
+  for (const owner of old) {
+    const place = desk.memory.waiting.get(owner);
+    if (place !== undefined && (type === 'deleted' || !blocks(object, owner))) desk.queue(place);
   }
   if (type === 'deleted') return;
   if (isGoing(object, FOREGROUND) || isGoing(object, ORPHAN)) desk.queue(key);
   else if (owners(object).some((owner) => !isThere(desk, object, owner))) desk.queue(key);
+}
+
+/** Only those that say so keep their owner from going. */
+function blocks(object: KubeObject, uid: string): boolean {
+  return owners(object).some((one) => one.uid === uid && one.blockOwnerDeletion === true);
 }
 
 function withAbsent(graph: Graph, uid: string): Graph {
@@ -117,19 +169,13 @@ function objectOf({ caches }: Pick<Desk, 'caches'>, key: string): KubeObject | n
   return known(caches, key.slice(0, end) as Cache, key.slice(end + 1));
 }
 
-/** An owner as the cache knows it; one of a kind that nobody follows here counts as there. */
-function isThere(desk: Desk<Graph>, object: KubeObject, owner: OwnerReference): boolean {
-  const cache = OWNERS[owner.kind];
-  if (cache === undefined) return true;
-  // What lies in no namespace cannot say where its owner would be, and is never collected.
-  if (object.metadata.namespace === undefined && !(owner.kind in OF_CLUSTER)) return true;
-  const found = known(desk.caches, cache, ownerKey(object, owner));
+/** An owner as the cache knows it. It lives in the same namespace, or in none. */
+function isThere(desk: Desk<Graph>, { metadata }: KubeObject, owner: OwnerReference): boolean {
+  const mapping = mappingOf(desk.memory, owner);
+  if (mapping === undefined) return false;
+  const key = mapping.isNamespaced ? `${metadata.namespace}/${owner.name}` : owner.name;
+  const found = known(desk.caches, cacheFor(mapping) as Cache, key);
   return found?.metadata.uid === owner.uid && !isGoing(found, FOREGROUND);
-}
-
-/** Owners live in the same namespace, or in none. */
-function ownerKey({ metadata }: KubeObject, { kind, name }: OwnerReference): string {
-  return kind in OF_CLUSTER ? name : `${metadata.namespace}/${name}`;
 }
 
 function* sync(job: Job<Graph>): Sync {
@@ -144,40 +190,51 @@ function* sync(job: Job<Graph>): Sync {
 function* orphan(job: Job<Graph>, object: KubeObject): Sync {
   for (const key of dependentsOf(job.memory, object)) {
     const dependent = objectOf(job, key);
-    if (dependent !== null) yield* release(key, dependent, [object.metadata.uid]);
+    if (dependent !== null) yield* release(job, key, dependent, [object.metadata.uid]);
   }
   yield* finish(job, object, ORPHAN);
 }
 
-function* release(key: string, { metadata }: KubeObject, uids: readonly string[]): Sync {
-  const ownerReferences = uids.map((uid) => ({ $patch: 'delete', uid }));
-  const body = { metadata: { uid: metadata.uid, ownerReferences } };
-  const answer = yield* ask(patching(cacheOf(key), { metadata } as KubeObject, body));
+function* release(job: Job<Graph>, key: string, object: KubeObject, uids: readonly string[]): Sync {
+  const { uid, resourceVersion } = object.metadata;
+  const path = pathTo(job, key, object);
+  const ownerReferences = uids.map((one) => ({ $patch: 'delete', uid: one }));
+  let answer = yield* ask(patch(path, STRATEGIC, { uid, ownerReferences }));
+  // Custom resources know no strategic merge (operations.go, patch).
+  if (answer.code === 415) {
+    const rest = owners(object).filter((one) => !uids.includes(one.uid));
+    answer = yield* ask(
+      patch(path, MERGE, { resourceVersion, ownerReferences: rest.length > 0 ? rest : null }),
+    );
+  }
   if (answer.code !== 404) yield* must(answer);
 }
 
-function cacheOf(key: string): Cache {
-  return key.slice(0, key.indexOf('/')) as Cache;
+const MERGE = { 'content-type': 'application/merge-patch+json' };
+
+function patch(path: string, headers: typeof MERGE, metadata: object): Ask {
+  return { method: 'PATCH', path, headers, body: { metadata } };
+}
+
+function pathTo({ caches }: Job<Graph>, key: string, { metadata }: KubeObject): string {
+  const cache = caches.informers[key.slice(0, key.indexOf('/'))] as Resource; // the object is from there
+  return pathOf(cache, metadata);
 }
 
 /** Takes away the finalizer that has kept it. */
 function* finish(job: Job<Graph>, object: KubeObject, finalizer: string): Sync {
   const { uid, resourceVersion, finalizers = [] } = object.metadata;
   const rest = finalizers.filter((one) => one !== finalizer);
-  const body = { metadata: { uid, resourceVersion, finalizers: rest.length > 0 ? rest : null } };
-  const request = patching(cacheOf(job.key), object, body);
-  const headers = { 'content-type': 'application/merge-patch+json' };
-  const answer = yield* ask({ ...request, headers });
+  const metadata = { uid, resourceVersion, finalizers: rest.length > 0 ? rest : null };
+  const answer = yield* ask(patch(pathTo(job, job.key, object), MERGE, metadata));
   if (answer.code !== 404) yield* must(answer);
 }
 
-/** Only those that say so keep their owner from going. */
 function* waitForDependents(job: Job<Graph>, object: KubeObject): Sync {
   const { uid } = object.metadata;
   const blocking = dependentsOf(job.memory, object).filter((key) => {
     const dependent = objectOf(job, key);
-    if (dependent === null) return false;
-    return owners(dependent).some((one) => one.uid === uid && one.blockOwnerDeletion === true);
+    return dependent !== null && blocks(dependent, uid);
   });
   if (blocking.length === 0) yield* finish(job, object, FOREGROUND);
   else for (const key of dependentsOf(job.memory, object)) job.queue(key);
@@ -195,17 +252,17 @@ function* collect(job: Job<Graph>, object: KubeObject): Sync {
   const lost = [...gone, ...waiting];
   if (lost.length === 0) return;
   if (lost.length < owners(object).length) {
-    yield* release(job.key, object, lost);
+    yield* release(job, job.key, object, lost);
     return;
   }
   // An owner that waits for it also waits for what depends on it.
   const hasDependents = dependentsOf(job.memory, object).length > 0;
   const propagationPolicy = waiting.length > 0 && hasDependents ? 'Foreground' : policyOf(object);
-  const { namespace, name, uid, resourceVersion } = object.metadata;
+  const { uid, resourceVersion } = object.metadata;
   job.note('collected', { object: job.key, owners: owners(object).map((owner) => owner.name) });
   const answer = yield* ask({
     method: 'DELETE',
-    path: pathOf(RESOURCES[cacheOf(job.key)], { namespace, name }),
+    path: pathTo(job, job.key, object),
     body: { preconditions: { uid, resourceVersion }, propagationPolicy },
   });
   if (answer.code !== 404) yield* must(answer);
@@ -225,10 +282,44 @@ function* stateOf(
 ): Sync<'solid' | 'waiting' | 'absent'> {
   if (job.memory.absent.includes(owner.uid)) return 'absent';
   if (isThere(job, object, owner)) return 'solid';
-  const cache = OWNERS[owner.kind] as Cache; // others are there
-  const answer = yield* ask(getting(cache, ownerKey(object, owner)));
+  const mapping = mappingOf(job.memory, owner) ?? (yield* discovered(job, owner));
+  const { apiVersion, resource, isNamespaced } = mapping;
+  const namespace = isNamespaced ? object.metadata.namespace : undefined;
+  // What lies in no namespace cannot say where its owner would be, and is never collected.
+  if (isNamespaced && namespace === undefined) return 'solid';
+  const answer = yield* ask({
+    method: 'GET',
+    path: pathOf(mapping, { namespace, name: owner.name }),
+  });
   const found = answer.code === 404 ? null : yield* must<KubeObject>(answer);
-  if (found?.metadata.uid === owner.uid) return isGoing(found, FOREGROUND) ? 'waiting' : 'solid';
-  job.remember((graph) => withAbsent(graph, owner.uid));
-  return 'absent';
+  if (found?.metadata.uid !== owner.uid) {
+    job.remember((graph) => withAbsent(graph, owner.uid));
+    return 'absent';
+  }
+  if (!job.caches.informers[cacheFor(mapping)]?.hasSynced) {
+    job.follow(cacheFor(mapping), { apiVersion, resource, query: '' });
+    // Nobody would tell of an owner that goes before the first list.
+    job.queue(job.key, SECOND);
+  }
+  return isGoing(found, FOREGROUND) ? 'waiting' : 'solid';
+}
+
+interface ResourceList {
+  readonly resources?: readonly {
+    readonly name: string;
+    readonly kind: string;
+    readonly namespaced: boolean;
+  }[];
+}
+
+/** A kind that is not served may be so later: the sync is tried again (errors.go, restMappingError). */
+function* discovered(job: Job<Graph>, { apiVersion, kind }: OwnerReference): Sync<Mapping> {
+  const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`;
+  const list = (yield* ask({ method: 'GET', path })).body as ResourceList | null;
+  const found = list?.resources?.find((one) => one.kind === kind && !one.name.includes('/'));
+  const name = `${apiVersion}/${kind}`;
+  if (found === undefined) return yield* fail(`unable to get REST mapping for ${name}.`);
+  const mapping = { apiVersion, resource: found.name, isNamespaced: found.namespaced };
+  job.remember((graph) => ({ ...graph, mapped: { ...graph.mapped, [name]: mapping } }));
+  return mapping;
 }

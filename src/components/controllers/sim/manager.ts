@@ -20,7 +20,7 @@ import { disruptionController } from './disruption';
 import { endpointSliceController } from './endpoints/slices';
 import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
-import { garbageCollector } from './garbagecollector';
+import { garbageCollector, tendMonitors } from './garbagecollector';
 import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
@@ -96,6 +96,7 @@ function hear(turn: ManagerTurn): void {
     else ripenQueue(turn, found);
     busy.add(found);
   }
+  if (tendMonitors(turn)) return;
   const news = listen(turn);
   for (const answer of news?.answers ?? []) hearAnswer(turn, answer);
   for (const change of news?.changes ?? [])
@@ -139,7 +140,13 @@ function startControllers(turn: ManagerTurn): void {
     controllers: Object.fromEntries(controllers),
     controlled: Object.fromEntries([...followed].map((name) => [name, SortedMap.of<never>()])),
   };
-  for (const name of followed) follow(turn, name, { ...RESOURCES[name], query: '' });
+  const standsIn = Object.values(RESOURCES);
+  for (const name of followed)
+    follow(turn, name, {
+      ...RESOURCES[name],
+      query: '',
+      ...(name === 'namespaces' && { standsIn }),
+    });
 }
 
 /** Tells a change to whoever follows that cache. */
@@ -186,7 +193,11 @@ function attend(turn: ManagerTurn, controller: Controller): void {
   if (turn.state.controllers[name] === undefined) return;
   const { informers } = turn.state.connection;
   const hasWork = stateOf(turn, name).queue.waiting.length > 0;
-  if (hasWork && cachesOf(controller).every((cache) => informers[cache]?.hasSynced === true))
+  if (
+    hasWork &&
+    cachesOf(controller).every((cache) => informers[cache]?.hasSynced === true) &&
+    !controller.awaitsOwn?.(deskOf(turn, name))
+  )
     occupy(turn, controller);
   const { queue, alarm } = stateOf(turn, name);
   const next = queue.delayed[0]?.at ?? 0;

@@ -64,6 +64,8 @@ export interface Controller<M = unknown> {
   readonly hears: Readonly<Record<string, (change: Change<never>, desk: Desk<M>) => void>>;
   /** The same for caches that a sync has begun. */
   readonly hearsOwn?: (change: Change, desk: Desk<M>) => void;
+  /** Whether its workers have to wait for one of these. */
+  readonly awaitsOwn?: (desk: Desk<M>) => boolean;
   /** Caches that it only looks into. */
   readonly reads?: readonly string[];
   sync(job: Job<M>): Sync;
