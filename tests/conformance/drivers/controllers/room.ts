@@ -58,7 +58,7 @@ export class Room {
         etcd: { members: 1 },
         nodes: 0,
         clients: [{ name: 'c1' }],
-        // Only the controllers of the case work: nobody makes the account that pods would wait for.
+        // The vectors' README: "no admission (… no token volume)", and no other controller, so no account `default`.
         apiserver: { flags: { 'disable-admission-plugins': 'ServiceAccount' } },
       },
       start: timestamp(0, parseTime(now) - BEGIN * 1_000_000),

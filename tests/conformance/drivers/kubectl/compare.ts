@@ -49,6 +49,8 @@ const PLAYED: readonly (readonly [RegExp, string])[] = [
   [/ \d+m$/gm, ' AGE'],
   [/default-scheduler-\w+/g, 'default-scheduler-HOST'],
   [/(Machine ID: +)\w+/g, '$1ID'],
+  // There is no ttl-controller here, so a node's annotations are not compared.
+  [/^Annotations: +<none>\n(?=CreationTimestamp: .*\nTaints:)/gm, ''],
   [
     /^ *(?:Annotations: +)?(?:node\.alpha\.kubernetes\.io\/ttl|volumes\.kubernetes\.io\/controller-managed-attach-detach): .*\n/gm,
     '',
@@ -84,20 +86,9 @@ function told(text: string, manner: Manner): string {
   switch (manner) {
     case 'watch':
       return changesOf(text);
-    // How often each line comes depends on who is quicker, and so does how many old ones are left to be told of:
-    // the status of two ReplicaSets is written at the same time.
+    // How often each line comes depends on who is quicker.
     case 'rollout':
-      return [
-        ...new Set(
-          plain(text)
-            // In the recording the first pod had ended before kubectl looked.
-            .replace(/^Waiting for daemon set .*: 0 out of .*\n/gm, '')
-            // A DaemonSet's pods that get ready together are told of in one status.
-            .replace(/\d+(?= of \d+ updated pods are available)/g, 'N')
-            .replace(/\d+(?= old replicas are pending)/g, 'N')
-            .split('\n'),
-        ),
-      ].join('\n');
+      return [...new Set(plain(text).split('\n'))].join('\n');
     // Pods are evicted side by side, and on which of several nodes one stands is drawn. Limits come out of a Go map.
     case 'unordered':
       // kubectl keeps the reasons of a refusal in a map.
@@ -163,5 +154,10 @@ function eventsSorted(text: string): string {
   const rest = lines
     .slice(start)
     .map((line) => line.replace(/ {2,}/g, '  ').replace(/-{2,}/g, '--'));
-  return [...lines.slice(0, start), ...rest.sort()].join('\n');
+  // Tries of the first second are a set: how many there have been depends on when one looks, until they are combined.
+  const isEarly = !text.includes('(combined from similar events)');
+  const events = rest.filter(
+    (line, i) => !(isEarly && line.includes(' FailedCreate ') && rest.indexOf(line) < i),
+  );
+  return [...lines.slice(0, start), ...events.sort()].join('\n');
 }

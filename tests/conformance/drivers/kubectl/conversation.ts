@@ -9,7 +9,8 @@ import { KINDS } from '../../../../src/components/apiserver/kinds';
 import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { pathOf } from '../../../../src/kube/api';
-import type { KubeObject, Node, Status } from '../../../../src/kube/types';
+import type { KubeObject, Node, ReplicaSet, Status } from '../../../../src/kube/types';
+import { NodeScript, storedIn } from './script';
 
 const SECOND = 1_000_000;
 
@@ -61,7 +62,7 @@ export class Conversation {
       symlinkSync(resolve(path), join(this.folder, 'home', basename(path)));
     writeFileSync(
       join(this.folder, 'home', 'config'),
-      kubeconfigOf({ ...session, token: 'tok-admin' }),
+      kubeconfigOf({ ...session, token: `${session.token}:tok-admin` }),
     );
   }
 
@@ -69,10 +70,11 @@ export class Conversation {
   static async open(
     setup: readonly KubeObject[],
     clients: readonly string[],
+    isScripted: boolean,
   ): Promise<Conversation> {
     const pace = new PatientPace();
     const session = await openSession({
-      document: documentOf(setup),
+      document: documentOf(isScripted ? [] : setup),
       seed: 1,
       actions: [],
       site: null,
@@ -84,6 +86,12 @@ export class Conversation {
     });
     if ('taken' in session) throw new Error('any free port will do');
     const conversation = new Conversation(session, pace, clients);
+    if (isScripted) {
+      pace.script = new NodeScript(session.live);
+      for (const object of setup) if (object.kind === 'Node') await conversation.create(object);
+      // "Nodes are Ready": the node controller has had its round.
+      pace.runTo(session.live.now + 5 * SECOND);
+    }
     for (const object of [...WELL_KNOWN, ...setup])
       if (object.kind !== 'Node') await conversation.create(object);
     return conversation;
@@ -128,20 +136,22 @@ export class Conversation {
     const [, words = ''] = /^(?:at least )?(half a|one|two) seconds? later/.exec(wait) ?? [];
     if (words !== '') {
       const seconds = { 'half a': 0.5, one: 1, two: 2 }[words] ?? 1;
-      runTo(live, live.now + seconds * SECOND);
-      return;
-    }
-    // Refusals never come to rest: by the ages in the recordings, they went on after about a second.
-    if (wait.endsWith('reported the refusal')) {
-      runTo(live, live.now + SECOND);
+      this.pace.runTo(live.now + seconds * SECOND);
       return;
     }
     const end = live.now + LONGEST;
+    if (wait === 'the ReplicaSet reported the refusal') {
+      const isRefusal = (one: KubeObject) =>
+        (one as ReplicaSet).status?.conditions?.some(({ type }) => type === 'ReplicaFailure');
+      while (live.now < end && !storedIn(live, 'replicasets').some(isRefusal))
+        this.pace.runTo(live.now + STRIDE);
+      return;
+    }
     let quietSince = live.now;
     let seen = objectsIn(live);
     const quiet = QUIET_OF[wait.split(' ')[0] ?? ''] ?? QUIET;
     while (live.now < end && live.now - quietSince < quiet) {
-      runTo(live, live.now + SECOND / 4);
+      this.pace.runTo(live.now + SECOND / 4);
       const now = objectsIn(live);
       // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
       if (
@@ -155,7 +165,7 @@ export class Conversation {
 
   private async say(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
     const { live } = this.session;
-    awaitStart(live);
+    this.pace.runTo(live.now + START);
     const home = join(this.folder, 'home');
     const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
@@ -194,7 +204,7 @@ export class Conversation {
         // Some watches say nothing before something changes.
         const isReady = () => isStarted || live.now - heardAt > SECOND / 2;
         while (!isReady()) await moment();
-        runTo(live, live.now + SECOND / 2);
+        this.pace.runTo(live.now + SECOND / 2);
         for (const other of step.meanwhile ?? []) meanwhile.push(await this.say(other));
         heardAt = live.now;
       }
@@ -231,20 +241,6 @@ function moment(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 10));
 }
 
-/** A write takes 25 ms here and took a few there: a chain of them that is still going on gets as long again. */
-function awaitStart(live: LiveRun): void {
-  const end = live.now + 2 * START;
-  runTo(live, live.now + (START * 3) / 4);
-  for (let seen = -1; live.now < end && seen !== objectsIn(live); ) {
-    seen = objectsIn(live);
-    runTo(live, live.now + START / 4);
-  }
-}
-
-function runTo(live: LiveRun, at: number): void {
-  while (!live.advance(at));
-}
-
 /** Newest version of any object that says how the cluster is; leases and events go on for ever. */
 function objectsIn(live: LiveRun): number {
   let newest = 0;
@@ -264,6 +260,8 @@ function objectsIn(live: LiveRun): number {
 class PatientPace implements Pace {
   /** Commands that have not ended. */
   commands = 0;
+  /** null = kubelets run the nodes. */
+  script: NodeScript | null = null;
   private live: LiveRun | null = null;
   private timer: NodeJS.Timeout | undefined;
   private sentAt = 0;
@@ -274,6 +272,14 @@ class PatientPace implements Pace {
     this.live = live;
     this.tick();
     return this;
+  }
+
+  runTo(at: number): void {
+    const { live } = this;
+    while (live !== null && live.now < at) {
+      this.script?.act();
+      live.advance(Math.min(at, live.now + STRIDE));
+    }
   }
 
   hearSent(): void {
@@ -294,6 +300,7 @@ class PatientPace implements Pace {
   private readonly tick = (): void => {
     const { live } = this;
     if (live === null) return;
+    this.script?.act();
     if (live.unanswered + live.streams > 0 || this.commands === 0) this.awakeAt = live.now;
     if (live.unanswered > 0) live.advance(live.now + SECOND, () => live.unanswered === 0);
     else if (this.commands > 0 && performance.now() - this.sentAt > this.patience(live)) {
@@ -341,7 +348,10 @@ function documentOf(setup: readonly KubeObject[]): object {
     metadata: { name: 'conversation', title: 'A conversation' },
     start: `${start.slice(0, 19)}Z`,
     cluster: {
-      nodes,
+      nodes: nodes.length > 0 ? nodes : 0,
+      // The recorded control plane ran on one machine.
+      etcd: { members: 1 },
+      network: { latency: '200us', clientLatency: '200us' },
       apiserver: {
         // The recorded server has published no address of its own.
         flags: { 'endpoint-reconciler-type': 'none' },

@@ -22,13 +22,11 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   // Its pods are listed with others.
   'Job ': /\bonce-\w{5} |job-name/,
-  // A script played the kubelet there, and kept quiet where a real one speaks: of containers, in a node's conditions.
-  'a kubelet in the recording':
-    /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/,
-  // Three rollouts overtook each other there, and how long each command took was not noted.
-  'the pace of the recording': /combined from similar events\): Scaled/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
+
+/** The script of a recording kept quiet where a kubelet speaks: of containers, in a node's conditions. */
+const NO_KUBELET = /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/;
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
 const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
@@ -92,7 +90,11 @@ export function kubectlDriver(file: Recording): Driver {
 
   async function play(step: Step): Promise<CaseFailure | null> {
     if (absent !== undefined) throw new Error(absent.missing);
-    conversation ??= Conversation.open(setup, paths);
+    conversation ??= Conversation.open(
+      setup,
+      paths,
+      steps.some(({ stdout }) => NO_KUBELET.test(stdout)),
+    );
     const talk = await conversation;
     // What is not compared happens all the same: later steps build on it.
     for (; next < steps.indexOf(step); next += 1) await talk.play(steps[next] as Step);

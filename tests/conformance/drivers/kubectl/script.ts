@@ -1,0 +1,117 @@
+import type { LiveRun } from '../../../../src/cli/serve/liveRun';
+import type { ApiServerState } from '../../../../src/components/apiserver/types';
+import { timestamp } from '../../../../src/kube/time';
+import type { KubeObject, Pod } from '../../../../src/kube/types';
+
+const SECOND = 1_000_000;
+
+function serverOf({ present }: LiveRun): ApiServerState {
+  return present.entities.get('apiserver/apiserver')?.state as ApiServerState;
+}
+
+export function storedIn<O extends KubeObject>(live: LiveRun, place: string): O[] {
+  const found = serverOf(live).cache.objects.range(`/registry/${place}/`, `/registry/${place}0`);
+  return found.map(([, one]) => one as O);
+}
+
+/** What the script said of each node. */
+const CONDITIONS = [
+  ['MemoryPressure', 'False', 'KubeletHasSufficientMemory'],
+  ['DiskPressure', 'False', 'KubeletHasNoDiskPressure'],
+  ['PIDPressure', 'False', 'KubeletHasSufficientPID'],
+  ['Ready', 'True', 'KubeletReady'],
+];
+const NODE_INFO = {
+  machineID: 'm',
+  systemUUID: 's',
+  bootID: 'b',
+  kernelVersion: '6.12.0',
+  osImage: 'Debian GNU/Linux 13 (trixie)',
+  operatingSystem: 'linux',
+  architecture: 'amd64',
+  containerRuntimeVersion: 'containerd://2.1.4',
+  kubeletVersion: 'v1.34.9',
+};
+
+/**
+ * Plays the nodes as the recordings' README says that a script did, through the API alone. It takes the kubelets' place
+ * only where a recording shows that there were none: they report events, and say more of their nodes.
+ */
+export class NodeScript {
+  /** When each thing is to be done; never again, once it is. */
+  private readonly due = new Map<string, number>();
+  private addresses = 1;
+
+  constructor(private readonly live: LiveRun) {}
+
+  act(): void {
+    const { live } = this;
+    const time = timestamp(serverOf(live).epoch, live.now);
+    for (const { metadata } of storedIn(live, 'minions')) this.playNode(metadata.name, time);
+    for (const pod of storedIn<Pod>(live, 'pods')) if (pod.spec.nodeName) this.playPod(pod, time);
+  }
+
+  private playNode(name: string, time: string): void {
+    if (this.isDue(name, 0)) {
+      const times = { lastHeartbeatTime: time, lastTransitionTime: time };
+      const conditions = CONDITIONS.map(([type, status, reason]) => ({
+        type,
+        status,
+        reason,
+        ...times,
+      }));
+      this.send('PATCH', `/api/v1/nodes/${name}/status`, {
+        status: { conditions, nodeInfo: NODE_INFO },
+      });
+    }
+    const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
+    const spec = { holderIdentity: name, renewTime: time.replace('Z', '.000000Z') };
+    if (this.isDue(`${name} lease`, 0)) this.send('POST', leases, { metadata: { name }, spec });
+    if (this.isDue(`${name} ${Math.floor(this.live.now / (10 * SECOND))}`, SECOND))
+      this.send('PATCH', `${leases}/${name}`, { spec });
+  }
+
+  private playPod({ metadata, spec }: Pod, time: string): void {
+    const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
+    if (metadata.deletionTimestamp !== undefined) {
+      if (this.isDue(`${metadata.uid} stops`, SECOND))
+        this.send('DELETE', path, { gracePeriodSeconds: 0 });
+      return;
+    }
+    if (!this.isDue(`${metadata.uid} starts`, SECOND)) return;
+    this.addresses += 1;
+    const running = {
+      ready: true,
+      started: true,
+      restartCount: 0,
+      state: { running: { startedAt: time } },
+    };
+    const status = {
+      phase: 'Running',
+      podIP: `10.244.0.${this.addresses}`,
+      startTime: time,
+      conditions: ['Initialized', 'Ready', 'ContainersReady'].map((type) => ({
+        type,
+        status: 'True',
+        lastTransitionTime: time,
+      })),
+      containerStatuses: spec.containers.map(({ name, image }) => ({ name, image, ...running })),
+    };
+    this.send('PATCH', `${path}/status`, { status });
+  }
+
+  /** True once, so long after it was first asked. */
+  private isDue(what: string, after: number): boolean {
+    const at = this.due.get(what) ?? this.live.now + after;
+    this.due.set(what, at <= this.live.now ? Number.POSITIVE_INFINITY : at);
+    return at <= this.live.now;
+  }
+
+  private send(method: 'POST' | 'PATCH' | 'DELETE', path: string, body: object): void {
+    const type = method === 'PATCH' ? 'strategic-merge-patch+json' : 'json';
+    this.live.request(
+      { do: 'request', method, path, body, headers: { 'content-type': `application/${type}` } },
+      { hearAnswer: () => {}, hearStream: () => {}, lose: () => {} },
+    );
+  }
+}
