@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { lostLinks } from './scripts/viteLostLinks.ts';
+import { rarePieces } from './scripts/viteRare.ts';
 import { scenarios } from './scripts/viteScenarios.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
@@ -62,7 +63,7 @@ const VISITS = [
   { name: 'Lesson', test: /app\/lesson\/LessonPage\.tsx$/, priority: 2 },
   {
     name: 'Stage',
-    test: /app\/(?:stage\/Stage|lesson\/Questions|acting\/ActingBar|timeline\/extras)\.tsx$/,
+    test: /app\/(?:stage\/Stage|lesson\/Questions|acting\/ActingBar|timeline\/extras)\.tsx$|network\/page\/Cutter\.tsx$/,
     priority: 2,
   },
   {
@@ -84,6 +85,8 @@ const VISITS = [
 const THREADS = [
   CEL,
   { name: 'thread', test: /player\/worker\.ts$/ },
+  // Whoever has it first would otherwise be fetched by all who hash.
+  { name: 'sha256', test: /kernel\/sha256\.ts$/ },
   // Laboratories have members of etcd as well.
   { name: 'members', test: /components\/etcd\/sim\/founding\.ts$/ },
   ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
@@ -91,6 +94,11 @@ const THREADS = [
     test: new RegExp(`components/${name}/part\\.ts$`),
   })),
 ];
+
+/** Of what a component is made of, page and worker each take what they use. */
+const TREESHAKE = {
+  moduleSideEffects: [{ test: /\/src\/(?:components|kernel)\/.*\.ts$/, sideEffects: false }],
+};
 
 /** The document itself asks for the page's own code: its entry would do so one journey later. */
 function preloadPage(): Plugin {
@@ -116,13 +124,16 @@ export default defineConfig({
   plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage()],
   worker: {
     format: 'es',
+    plugins: () => [rarePieces()],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
+      checks: { pluginTimings: false },
+      treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
       output: {
         codeSplitting: { groups: THREADS },
         // `npm run size` asks whose they are.
         chunkFileNames: ({ facadeModuleId }) =>
-          `assets/${/components\/(\w+)\/part\.ts$/.exec(facadeModuleId ?? '')?.[1] ?? '[name]'}-[hash].js`,
+          `assets/${/(?<=^rare:).+|\w+(?=\/part\.ts$)/.exec(facadeModuleId ?? '')?.[0] ?? '[name]'}-[hash].js`,
       },
     },
   },
@@ -136,10 +147,7 @@ export default defineConfig({
       // Running scenarios for their first pictures is most of the build, on purpose.
       checks: { pluginTimings: false },
       output: { codeSplitting: { groups: VISITS } },
-      treeshake: {
-        // Of what a component is made of, the page takes what it uses: the rest is for the worker.
-        moduleSideEffects: [{ test: /\/src\/(?:components|kernel)\/.*\.ts$/, sideEffects: false }],
-      },
+      treeshake: TREESHAKE,
     },
   },
   preview: { port: 4173 },
