@@ -88,7 +88,7 @@ const THREADS = [
   // Whoever has it first would otherwise be fetched by all who hash.
   { name: 'sha256', test: /kernel\/sha256\.ts$/ },
   // Laboratories have members of etcd as well.
-  { name: 'members', test: /components\/etcd\/sim\/founding\.ts$/ },
+  { name: 'members', test: /components\/etcd\/(?:sim\/founding|types)\.ts$/ },
   ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
     name,
     test: new RegExp(`components/${name}/part\\.ts$`),

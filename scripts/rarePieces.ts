@@ -38,7 +38,7 @@ export const PIECES: Readonly<Record<string, readonly string[]>> = {
   'apiserver.access': [
     'kinds/configKinds: secretKind',
     'kinds/rbacKinds: withGroups bindingCauses',
-    'sim/access/authentication: bearerOf',
+    'sim/access/authentication: bearerOf tokenOf isOwnToken',
     'sim/access/roleRules: uncovered escalationBy',
   ],
   'apiserver.paths': ['sim/discovery', 'sim/health'],
@@ -98,11 +98,17 @@ export const PIECES: Readonly<Record<string, readonly string[]>> = {
     'sim/plugins/volumeBinding: unusable outOfReach nearMiss progressOf checkTaken checkOrdered',
     'sim/plugins/volumeZone: elsewhere noVolume',
   ],
-  'client.commands': ['sim/client: -labelOf', '../etcd/ctl/parseCtl', '../etcd/ctl/printAnswer'],
+  'client.requests': ['sim/client: -labelOf', ],
+'etcd.ctl': ['ctl/printAnswer: directCtl'],
   'etcd.upkeep': [
     'kv/apply: alarm changeAuth beginDefrag',
     'kv/auth: -permissionError',
+    'raft/configuration: simple enterJoint leaveJoint applyMembershipChange',
     'sim/member: reconfigure objection leave',
   ],
+  // A lesson's scenes need the scenery alone; the rest is for a click.
+  'apiserver.inquiries': ['inquiries: objectAnswer lastAnswers auditLog explain pipeline'],
+  'etcd.inquiries': ['inquiries: memberActor keyAnswer reachedAnswer', 'explain'],
+  'scheduler.inquiries': ['inquiries: -scenery'],
   'network.faults': ['sim/connections: -route', 'sim/faults: -sidesOf -reach'],
 };

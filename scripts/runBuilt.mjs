@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -43,5 +44,8 @@ session.on('Debugger.scriptParsed', ({ params: { url } }) => {
 });
 session.post('Debugger.enable');
 session.disconnect();
-const hash = await ask({ call: 'query', name: 'traceHash', ask: {} });
+const { hash } = await ask({ call: 'query', name: 'traceHash', ask: {} });
+// A module that calls a stand-in while it is loaded throws here, and not first in some rare run.
+for (const name of readdirSync(new URL('.', worker)))
+  if (/^\w+\.\w+-.{8}\.js$/.test(name)) await import(new URL(name, worker));
 process.stdout.write(JSON.stringify({ fetched, hash }));

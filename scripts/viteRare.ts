@@ -27,13 +27,13 @@ export function rarePieces(): Plugin {
     enforce: 'pre',
     resolveId: { filter: { id: /^rare:|\?rare$/ }, handler: (id) => id },
     load: {
-      filter: { id: /^rare:|\/src\/.*\.ts(?:\?rare)?$/ },
+      filter: { id: /^rare:|\/src\/(?:components|kube)\/.*\.ts(?:\?rare)?$/ },
       async handler(id) {
         if (id.startsWith('rare:')) return pieceOf(id.slice('rare:'.length));
         const [file = '', half] = id.split('?');
         const listed = LISTED.find((one) => one.file === file);
         const isChanged = listed || /\bcatch [({]|\bverb\(/.test(readFileSync(file, 'utf8'));
-        if (file === RUNTIME || !isChanged) return null;
+        if (!isChanged) return null;
         const line = listed ?? { file, piece: '', index: 0, names: null };
         const { common, rare, unknown } = cut(await scriptOf(file), line);
         if (unknown.length > 0) this.warn(`${file} has no ${unknown.join(', ')}`);

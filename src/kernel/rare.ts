@@ -1,5 +1,3 @@
-import { broken } from './assert';
-
 /**
  * In the built worker, functions that few runs call are stand-ins until their piece is fetched (scripts/rarePieces.ts).
  * Whatever calls one too early is given up and done again: worlds are immutable, so the run is the same. Everywhere
@@ -22,7 +20,7 @@ class Unfetched extends Error {
     name: string,
     readonly piece: Piece,
   ) {
-    super(`${name} is needed before it is fetched`);
+    super(`the code of ${name} ${piece.code === 'lost' ? 'could not be' : 'is needed before it is'} fetched`);
   }
 }
 
@@ -32,15 +30,19 @@ export function standIns(name: string, module: number, load: Piece['load']): (at
   pieces.set(name, piece);
   return (at) =>
     function (this: unknown, ...given) {
-      if (piece.code === 'absent') throw new Unfetched(name, piece);
-      if (piece.code === 'lost') broken(`the code of ${name} can be fetched`);
+      if (typeof piece.code === 'string') throw new Unfetched(name, piece);
       return piece.code[module]?.[at]?.apply(this, given);
     };
 }
 
-/** Missing code is nobody's failure. The build begins every `catch` of the worker with this. */
+/** Missing code is nobody's failure. The build begins every `catch` of a component with this. */
 export function passOn(caught: unknown): void {
   if (caught instanceof Unfetched) throw caught;
+}
+
+/** Whether it is worth trying again. */
+export function isAwaited(caught: unknown): caught is Unfetched {
+  return caught instanceof Unfetched && caught.piece.code !== 'lost';
 }
 
 /** Does some work, and again each time that it has missed a piece. */
@@ -49,9 +51,10 @@ export async function patiently<T>(work: () => T | Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (caught) {
-      if (!(caught instanceof Unfetched)) throw caught;
-      await fetchPiece(caught.piece).catch(() => {
-        caught.piece.code = 'lost';
+      if (!isAwaited(caught)) throw caught;
+      const { piece } = caught;
+      await fetchPiece(piece).catch(() => {
+        piece.code = 'lost';
       });
     }
 }

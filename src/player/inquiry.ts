@@ -51,10 +51,7 @@ export async function inquire(
   name: Inquiry,
   ask: Queries[Inquiry]['ask'],
 ): Promise<unknown> {
-  // A lesson waits for its scenes, and so for no component that it does not have.
-  const components = await fetchAnswers(
-    name === 'scene' || name === 'scenery' ? place.history.input.scenario.cluster : undefined,
-  );
+  const components = await componentsFor(place, name);
   const own = inquiries[name as Own] as
     | ((place: Place, ask: unknown, components: Components) => unknown)
     | undefined;
@@ -68,6 +65,16 @@ export async function inquire(
 }
 
 type Components = readonly Answers[];
+
+/** What a click may find in a run has its words anywhere: a laboratory has members of etcd. */
+const OF_ANYBODY: readonly Inquiry[] = ['chain', 'chart', 'explain', 'snapshot'];
+
+/** Nobody waits for a component that the run does not have, unless only that one may know. */
+async function componentsFor({ history }: Place, name: Inquiry): Promise<Components> {
+  if (OF_ANYBODY.includes(name)) return fetchAnswers();
+  const its = await fetchAnswers(history.input.scenario.cluster);
+  return name in inquiries || its.some(({ questions }) => name in questions) ? its : fetchAnswers();
+}
 
 /** Where a question is about. */
 function momentOf(place: Place, { beside }: Elsewhere): Moment {
