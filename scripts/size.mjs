@@ -59,7 +59,9 @@ function called(stem) {
 
 /** What has been cut out of a component's part (rarePieces.ts) is still its own. */
 function piecesOf(component) {
-  return scripts.filter((name) => name.startsWith(`${component}.`) && !name.includes('.inquiries-'));
+  return scripts.filter(
+    (name) => name.startsWith(`${component}.`) && !name.includes('.inquiries-'),
+  );
 }
 
 const page = withImports(['first', 'page'].map(scriptOf));
@@ -107,21 +109,13 @@ function isLibrary(name) {
  * tries them all.
  */
 const OPENS = {
-  'a cluster of etcd': [
-    ['etcd', 'client', 'network'],
-    ['Stage', 'etcd'],
-'minority-leader',
-  ],
+  'a cluster of etcd': [['etcd', 'client', 'network'], ['Stage', 'etcd'], 'minority-leader'],
   'a cluster with Kubernetes': [
     components.filter((component) => component !== 'laboratory'),
     ['Lesson', 'src/components/scheduler/page/placement/PlacementFigure.tsx'], // the largest figure
-'rejected',
+    'rejected',
   ],
-  'a laboratory': [
-    ['laboratory', 'network'],
-    ['Stage', 'laboratoryPanel'],
-'LAB',
-  ],
+  'a laboratory': [['laboratory', 'network'], ['Stage', 'laboratoryPanel'], 'cap-side-by-side'],
 };
 const lessons = readdirSync('public/scenarios').map((file) => scriptOf(`public/scenarios/${file}`));
 const [largest] = lessons.toSorted((one, other) => sizeOf([other]) - sizeOf([one]));
@@ -136,7 +130,9 @@ async function runsOf(its, heaviest) {
       its.includes('laboratory') === (cluster.lab !== null);
     if (!(process.env.ORRERY_FULL === '1' ? isSuch : id === heaviest)) continue;
     const given = [...called('worker'), lesson].map((name) => ASSETS + name);
-    const { fetched } = JSON.parse(execFileSync(process.execPath, ['scripts/runBuilt.mjs', ...given]));
+    const { fetched } = JSON.parse(
+      execFileSync(process.execPath, ['scripts/runBuilt.mjs', ...given]),
+    );
     runs.push(fetched.filter((name) => name !== lesson && !isLibrary(name)));
   }
   if (runs.length === 0) throw new Error(`there is no lesson ${heaviest}`);
@@ -158,7 +154,13 @@ function say(what, names, budget) {
 say('home', [...page, ...home], BUDGETS.home);
 for (const [what, [its, shown, heaviest]] of Object.entries(OPENS)) {
   const [most] = (await runsOf(its, heaviest)).sort((one, other) => sizeOf(other) - sizeOf(one));
-  const all = withImports([...everywhere, largest, ...its.flatMap(called), ...most, ...shown.map(scriptOf)]);
+  const all = withImports([
+    ...everywhere,
+    largest,
+    ...its.flatMap(called),
+    ...most,
+    ...shown.map(scriptOf),
+  ]);
   say(
     `a scenario of ${what}`,
     [...all].filter((name) => !isLibrary(name)),

@@ -12,7 +12,9 @@ const pathOf = (path: string) => normalizePath(resolve('src', path));
 const RUNTIME = pathOf('kernel/rare.ts');
 
 /** Documents are checked and verbs are offered by the page: a run only directs and labels them. */
-const OF_THE_PAGE = 'about example fields offers refuses processes machines members clients'.split(' ');
+const OF_THE_PAGE = 'about example fields offers refuses processes machines members clients'.split(
+  ' ',
+);
 
 export const LISTED = Object.entries(PIECES).flatMap(([piece, lines]) =>
   lines.map((line, index) => {
@@ -22,13 +24,19 @@ export const LISTED = Object.entries(PIECES).flatMap(([piece, lines]) =>
 );
 
 export function rarePieces(): Plugin {
+  /** The other threads have no player that would wait for a piece. */
+  let isPlayer = false;
   return {
     name: 'rare-pieces',
     enforce: 'pre',
+    buildStart({ input }) {
+      isPlayer = Object.values(input).some((entry) => entry.endsWith('player/worker.ts'));
+    },
     resolveId: { filter: { id: /^rare:|\?rare$/ }, handler: (id) => id },
     load: {
       filter: { id: /^rare:|\/src\/(?:components|kube)\/.*\.ts(?:\?rare)?$/ },
       async handler(id) {
+        if (!isPlayer) return null;
         if (id.startsWith('rare:')) return pieceOf(id.slice('rare:'.length));
         const [file = '', half] = id.split('?');
         const listed = LISTED.find((one) => one.file === file);
@@ -229,7 +237,10 @@ export function cut(script: string, { file, piece, index, names }: Line) {
   const rare = pruned(`${moved.join('\n')}\nexport default [${functions.join(',\n')}];`);
 
   const used = new Set(namesIn(statementsOf(rare)));
-  const shared = all.filter(stays).flatMap(declaredBy).filter((name) => used.has(name));
+  const shared = all
+    .filter(stays)
+    .flatMap(declaredBy)
+    .filter((name) => used.has(name));
   return {
     common: `${common}\nexport { ${shared.map((name) => `${name} as $$${name}`)} };`,
     rare: `import { ${shared.map((name) => `$$${name} as ${name}`)} } from '${file}';\n${rare}`,

@@ -20,7 +20,9 @@ class Unfetched extends Error {
     name: string,
     readonly piece: Piece,
   ) {
-    super(`the code of ${name} ${piece.code === 'lost' ? 'could not be' : 'is needed before it is'} fetched`);
+    super(
+      `the code of ${name} ${piece.code === 'lost' ? 'could not be' : 'is needed before it is'} fetched`,
+    );
   }
 }
 

@@ -101,16 +101,17 @@ export class InProcessPlayer implements Player {
     while (!run.isComplete) {
       if (performance.now() - since > (place === null ? patience : WHOLE_WITHIN)) break;
       await this.upon(run, () => {
- run.grow();
-      place ??= run.find(opening.at, this.cursor);});
+        run.grow();
+        place ??= run.find(opening.at, this.cursor);
+      });
       await nextTask();
       this.expect(run);
     }
     return this.upon(run, () => {
-    const frame = this.frameAt(place ?? run.find('start', this.cursor), true);
-    const opened = { frame, run: run.view, isEarly: place === null };
-    if (!run.isComplete) void this.goOn(run, listener);
-    return opened;
+      const frame = this.frameAt(place ?? run.find('start', this.cursor), true);
+      const opened = { frame, run: run.view, isEarly: place === null };
+      if (!run.isComplete) void this.goOn(run, listener);
+      return opened;
     });
   }
 
@@ -119,8 +120,10 @@ export class InProcessPlayer implements Player {
     if (typeof to === 'object' && 'watch' in to) return patiently(() => this.watch(run, to));
     this.pace = null;
     const { cursor } = this;
- return this.upon(run, () => {const found = run.find(to, cursor) ?? run.frontier;
-    return this.frameAt(found.at <= within ? found : run.find({ at: within }, found), false);});
+    return this.upon(run, () => {
+      const found = run.find(to, cursor) ?? run.frontier;
+      return this.frameAt(found.at <= within ? found : run.find({ at: within }, found), false);
+    });
   }
 
   async query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']> {

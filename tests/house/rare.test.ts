@@ -19,8 +19,13 @@ function built(piece: string, fetching: () => void) {
     const body = rare.replace(/^import .*/, '').replace('export default', 'return');
     return { default: [new Function('{ seen, early }', body)(module)] };
   };
-  const body = common.replace(/^(?:import .*|export \{.*|export )/gm, '').replace('import(', 'load(');
-  const module = new Function('$passOn, $standIns, load', `${body} return { guarded, seen, early };`)(passOn, standIns, load);
+  const body = common
+    .replace(/^(?:import .*|export \{.*|export )/gm, '')
+    .replace('import(', 'load(');
+  const module = new Function(
+    '$passOn, $standIns, load',
+    `${body} return { guarded, seen, early };`,
+  )(passOn, standIns, load);
   return { common, guarded: module.guarded as (n: number) => unknown };
 }
 
@@ -47,7 +52,10 @@ describe('code that few runs need', () => {
     for (const line of LISTED) {
       const script = await scriptOf(line.file);
       for (const name of line.names)
-        expect(new RegExp(`\\b${name.replace('-', '')}\\b`).test(script), `${line.file}: ${name}`).toBe(true);
+        expect(
+          new RegExp(`\\b${name.replace('-', '')}\\b`).test(script),
+          `${line.file}: ${name}`,
+        ).toBe(true);
     }
   });
 });
