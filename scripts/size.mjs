@@ -11,7 +11,7 @@ const KB = 1024;
 const BUDGETS = { home: 150, scenario: 400, component: 80 };
 /** Budgets that are not met (docs/decisions/029). Each says so, and fails when it grows beyond this. */
 const OVERDRAWN = {
-  'a scenario of a cluster with Kubernetes': 510,
+  'a scenario of a cluster with Kubernetes': 470,
   'apiserver alone': 180,
 };
 const ASSETS = 'dist/assets/';
@@ -109,7 +109,7 @@ function isLibrary(name) {
  * tries them all.
  */
 const OPENS = {
-  'a cluster of etcd': [['etcd', 'client', 'network'], ['Stage', 'etcd'], 'minority-leader'],
+  'a cluster of etcd': [['etcd', 'client', 'network'], ['Stage', 'etcd'], 'revisions-watch'],
   'a cluster with Kubernetes': [
     components.filter((component) => component !== 'laboratory'),
     ['Lesson', 'src/components/scheduler/page/placement/PlacementFigure.tsx'], // the largest figure
