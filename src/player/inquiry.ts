@@ -71,6 +71,8 @@ const OF_ANYBODY: readonly Inquiry[] = ['chain', 'chart', 'explain', 'snapshot']
 
 /** Nobody waits for a component that the run does not have, unless only that one may know. */
 async function componentsFor({ history }: Place, name: Inquiry): Promise<Components> {
+  // Every pause asks for it.
+  if (name === 'fingerprint') return [];
   if (OF_ANYBODY.includes(name)) return fetchAnswers();
   const its = await fetchAnswers(history.input.scenario.cluster);
   return name in inquiries || its.some(({ questions }) => name in questions) ? its : fetchAnswers();
