@@ -3,15 +3,16 @@ import type { ApiResponse } from '../../../kube/api';
 import { wake } from '../../../kube/daemon';
 import { readSelector } from '../../../kube/labelSelectors';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
-import { prefixInterval } from '../../etcd/mvcc/keys';
+import { plainRange, prefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { Kind } from '../kinds/kind';
 import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
 import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
-import { askEtcd, decode, rangeOf, type ServerTurn } from './etcd';
-import { fieldsOf, filterOf, openWatcher } from './fanout';
+import { anyKindOfKey } from './definitions';
+import { askEtcd, decode, type ServerTurn } from './etcd';
+import { fieldsOf, filterOf, neededBy, openWatcher, tellNeeded } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
 import { formOf } from './table';
@@ -75,7 +76,7 @@ function readOne(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   const isFromCache =
     resourceVersion !== '' && cache.isReady && cache.revision >= Number(resourceVersion);
   if (!isFromCache && !flight.isCurrent) {
-    askEtcd(turn, rangeOf({ key, end: '' }), 'object', flight.request.id);
+    askEtcd(turn, plainRange({ key, end: '' }), 'object', flight.request.id);
     return WAITS;
   }
   const found = isFromCache ? (cache.objects.get(key) ?? null) : flight.existing;
@@ -95,14 +96,18 @@ function list(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     return askPage(turn, flight, kind, asked);
   if (resourceVersion === '' && flight.revision === null) {
     const { key, end } = prefixInterval(kind.prefix);
-    askEtcd(turn, { ...rangeOf({ key, end }), countOnly: true }, 'revision', request.id);
+    askEtcd(turn, { ...plainRange({ key, end }), countOnly: true }, 'revision', request.id);
     return WAITS;
   }
-  const needed = resourceVersion === '' ? (flight.revision ?? 0) : asked;
-  if (cache.revision < needed) return waitFor(turn, flight, needed);
+  const least = resourceVersion === '' ? (flight.revision ?? 0) : asked;
+  if (cache.revision < least) return waitFor(turn, flight, least);
   const items = objectsUnder(turn, kind.prefix).filter(filterOf(kind, info));
   const body = listOf(kind, info, items, { revision: cache.revision, count: items.length });
-  return { event: 'ANSWERED', reply: { code: 200, body } };
+  const needed = neededBy(request, cache.objects, (key) => anyKindOfKey(turn, key));
+  return {
+    event: 'ANSWERED',
+    reply: { code: 200, body: needed.length > 0 ? { ...body, needed } : body },
+  };
 }
 
 /** A reader waits so long for the cache, and asks how far it is each 100 ms (cacher/watch_cache.go, blockTimeout; progress.go). */
@@ -221,7 +226,7 @@ export function askPage(turn: ServerTurn, flight: InFlight, kind: Kind, revision
   );
   const rev = token === null ? revision : Math.max(0, token.rv);
   const start = token === null ? key : `${kind.prefix}${token.start}`;
-  askEtcd(turn, { ...rangeOf({ key: start, end }), rev }, 'page', request.id);
+  askEtcd(turn, { ...plainRange({ key: start, end }), rev }, 'page', request.id);
   return WAITS;
 }
 
@@ -265,6 +270,7 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
     info,
     from: startsWhole ? 0 : asked,
     ...(turn.state.options.audit !== null && { audited: flight }),
+    ...(request.standsIn && { standsIn: request.standsIn }),
     wantsBookmarks: allowWatchBookmarks === 'true',
     form: formOf(request.headers?.accept),
   };
@@ -281,6 +287,7 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   turn.state = { ...turn.state, inFlight };
   const seconds = Number(timeoutSeconds ?? 0);
   openWatcher(turn, watcher, seconds > 0 ? seconds * 1_000_000 : longWatch(turn));
+  tellNeeded(turn, watcher, turn.state.cache.objects, (key) => anyKindOfKey(turn, key));
   return WAITS;
 }
 
