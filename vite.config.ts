@@ -1,7 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { lostLinks } from './scripts/viteLostLinks.ts';
-import { rarePieces } from './scripts/viteRare.ts';
 import { scenarios } from './scripts/viteScenarios.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
@@ -124,16 +123,14 @@ export default defineConfig({
   plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage()],
   worker: {
     format: 'es',
-    plugins: () => [rarePieces()],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
-      checks: { pluginTimings: false },
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
       output: {
         codeSplitting: { groups: THREADS },
         // `npm run size` asks whose they are.
         chunkFileNames: ({ facadeModuleId }) =>
-          `assets/${/(?<=^rare:).+|\w+(?=\/part\.ts$)/.exec(facadeModuleId ?? '')?.[0] ?? '[name]'}-[hash].js`,
+          `assets/${/\w+(?=\/part\.ts$)/.exec(facadeModuleId ?? '')?.[0] ?? '[name]'}-[hash].js`,
       },
     },
   },

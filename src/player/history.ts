@@ -15,7 +15,6 @@ import { machinesOf } from '../components/machines';
 import { viewNetwork } from '../components/network/observe';
 import type { NetworkView } from '../components/network/types';
 import { viewEvent } from '../components/observe';
-import { isAwaited } from '../kernel/rare';
 import { type Limit, runUntil } from '../kernel/run';
 import { ModelError, nextDue } from '../kernel/step';
 import type { Micros, Occurrence, SimEvent } from '../kernel/types';
@@ -167,7 +166,6 @@ export class History {
       });
       this.isComplete = this.newest.step < target || nextDue(this.system, this.newest) > until;
     } catch (error) {
-      if (isAwaited(error)) throw error;
       const event = error instanceof ModelError ? error.event : this.events.at(-1);
       // Without a single event there is nothing to be kept.
       if (event === undefined) throw error;

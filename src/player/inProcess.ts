@@ -1,7 +1,6 @@
 import type { ClusterWorld } from '../components/contract';
 import { partsOf, type ViewObject } from '../components/list';
 import { observe, viewEvent } from '../components/observe';
-import { patiently } from '../kernel/rare';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { EventPace } from './eventPace';
 import type { HeadStart } from './headStart';
@@ -87,7 +86,7 @@ export class InProcessPlayer implements Player {
   async foresee(input: RunInput): Promise<void> {
     const run = await this.begin(input, { at: 'start', branch: 'A', others: {}, breaks: [] });
     while (run === this.run && !run.isComplete) {
-      await patiently(() => run.grow());
+      run.grow();
       await nextTask();
     }
   }
@@ -100,30 +99,22 @@ export class InProcessPlayer implements Player {
     let place = run.find(opening.at, this.cursor);
     while (!run.isComplete) {
       if (performance.now() - since > (place === null ? patience : WHOLE_WITHIN)) break;
-      await this.upon(run, () => {
-        run.grow();
-        place ??= run.find(opening.at, this.cursor);
-      });
+      run.grow();
+      place ??= run.find(opening.at, this.cursor);
       await nextTask();
       this.expect(run);
     }
-    return this.upon(run, () => {
-      const frame = this.frameAt(place ?? run.find('start', this.cursor), true);
-      const opened = { frame, run: run.view, isEarly: place === null };
-      if (!run.isComplete) void this.goOn(run, listener);
-      return opened;
-    });
+    const frame = this.frameAt(place ?? run.find('start', this.cursor), true);
+    if (!run.isComplete) void this.goOn(run, listener);
+    return { frame, run: run.view, isEarly: place === null };
   }
 
   async seek(to: Move, within = Number.POSITIVE_INFINITY): Promise<Frame> {
     const run = this.now();
-    if (typeof to === 'object' && 'watch' in to) return patiently(() => this.watch(run, to));
+    if (typeof to === 'object' && 'watch' in to) return this.watch(run, to);
     this.pace = null;
-    const { cursor } = this;
-    return this.upon(run, () => {
-      const found = run.find(to, cursor) ?? run.frontier;
-      return this.frameAt(found.at <= within ? found : run.find({ at: within }, found), false);
-    });
+    const found = run.find(to, this.cursor) ?? run.frontier;
+    return this.frameAt(found.at <= within ? found : run.find({ at: within }, found), false);
   }
 
   async query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']> {
@@ -134,7 +125,7 @@ export class InProcessPlayer implements Player {
     }
     if (name === 'scene') {
       const { step } = ask as Queries['scene']['ask'];
-      while (!(await patiently(() => run.hasScene(step)))) {
+      while (!run.hasScene(step)) {
         await nextTask();
         this.expect(run);
       }
@@ -142,12 +133,11 @@ export class InProcessPlayer implements Player {
     const everyday = this.answers[name as Everyday] as
       | ((ask: Queries[Q]['ask']) => Queries[Q]['answer'])
       | undefined;
-    if (everyday !== undefined) return this.upon(run, () => everyday(ask));
+    if (everyday !== undefined) return everyday(ask);
     const place = this.place();
     inquiry ??= await import('./inquiry');
-    const { inquire } = inquiry;
     // Whatever is not asked every day is an inquiry.
-    return patiently(() => inquire(place, name as Inquiry, ask) as Promise<Queries[Q]['answer']>);
+    return inquiry.inquire(place, name as Inquiry, ask) as Promise<Queries[Q]['answer']>;
   }
 
   async follow(done: readonly UserAction[], now: number): Promise<void> {
@@ -202,10 +192,10 @@ export class InProcessPlayer implements Player {
     while (!run.isComplete) {
       await nextTask();
       if (run !== this.run) return;
-      await patiently(() => run.grow());
+      run.grow();
       const from = performance.now();
       if (from < due && !run.isComplete) continue;
-      await patiently(() => run === this.run && onGrown(run.view));
+      onGrown(run.view);
       // The more there is, the longer it takes to tell and to draw: that must not become most of the work.
       due = from + Math.max(REPORT_MILLIS, (from - since) / 4);
     }
@@ -214,14 +204,6 @@ export class InProcessPlayer implements Player {
   private now(): OpenRun {
     if (this.run === null) throw new Error('open a run first');
     return this.run;
-  }
-
-  /** Work that may have to wait for code, and another run may be opened meanwhile. */
-  private upon<T>(run: OpenRun, work: () => T): Promise<T> {
-    return patiently(() => {
-      this.expect(run);
-      return work();
-    });
   }
 
   private expect(run: OpenRun): void {
@@ -240,16 +222,15 @@ export class InProcessPlayer implements Player {
     const before = isComplete ? new Map<string, ViewObject>() : this.shown;
     const objects = observe(this.world, at, (id) => history.event(id), history.watched);
     move(objects);
-    const event = history.event(step - 1);
-    const told = event === undefined ? null : viewEvent(event);
     this.shown = objects;
+    const event = history.event(step - 1);
     return {
       at,
       step,
       end: { at: history.endAt, step: history.length },
       changed: changes(before, this.shown),
       complete: isComplete,
-      event: told,
+      event: event === undefined ? null : viewEvent(event),
       failure,
     };
   }

@@ -43,18 +43,14 @@ export class GrowingTimeline {
     // Nobody picks one of the many thousands of messages of a crowded run.
     this.isBrief ||= history.looksEvery !== null;
     const told: EventView[] = [];
-    try {
-      for (; this.lookedAt < history.length; this.lookedAt += 1) {
-        const event = history.event(this.lookedAt);
-        if (event === undefined) break;
-        const seen = viewEvent(event);
-        if (seen.visible || !this.isBrief) told.push(seen);
-        this.note(event);
-      }
-    } finally {
-      // Also when the words of an event have yet to be fetched.
-      if (told.length > 0) this.events = [...this.events, ...told];
+    for (; this.lookedAt < history.length; this.lookedAt += 1) {
+      const event = history.event(this.lookedAt);
+      if (event === undefined) break;
+      const seen = viewEvent(event);
+      if (seen.visible || !this.isBrief) told.push(seen);
+      this.note(event);
     }
+    if (told.length > 0) this.events = [...this.events, ...told];
     if (!this.isBrief && this.events.length > ALL_TOLD) {
       this.isBrief = true;
       this.events = this.events.filter(({ visible }) => visible);

@@ -1,6 +1,5 @@
 import { COMPONENTS, fetchAnswers } from '../components/list';
 import type { ClusterSpec } from '../components/spec';
-import { fetchPieces } from '../kernel/rare';
 import { InProcessPlayer } from './inProcess';
 import type { Queries, QueryName } from './types';
 import { handedOver, lean, type Reply, type Request, Sender, type WireOpened } from './wire';
@@ -63,7 +62,6 @@ async function fetchAhead(): Promise<void> {
     import('../components/scheduler/sim/cel'),
     import('../components/apiserver/cel/programs'),
   ]);
-  await fetchPieces();
 }
 
 async function fetchInquiries(cluster?: ClusterSpec): Promise<void> {
