@@ -306,11 +306,11 @@ export interface LinkProblem {
 }
 
 /**
- * A payload is canonical JSON, deflated, in base64url, behind the number of its format. Browsers and Node both have
- * the compression streams.
+ * A payload is JSON, deflated, in base64url, behind the number of its format. Browsers and Node both have
+ * the compression streams. Keys keep their order: a manifest's is stored in etcd, so sorted ones would be another run.
  */
 export async function encodePayload(value: unknown): Promise<string> {
-  const bytes = new TextEncoder().encode(sortedJson(value));
+  const bytes = new TextEncoder().encode(JSON.stringify(value));
   const packed = await collect(
     new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw')),
     Number.POSITIVE_INFINITY,
@@ -386,15 +386,6 @@ async function collect(
     position += chunk.length;
   }
   return all;
-}
-
-/** JSON with sorted keys, so that equal values make equal links. */
-function sortedJson(value: unknown): string {
-  return JSON.stringify(value, (_key, inner: unknown) =>
-    typeof inner === 'object' && inner !== null && !Array.isArray(inner)
-      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : inner,
-  );
 }
 
 function toBase64Url(bytes: Uint8Array): string {

@@ -47,7 +47,7 @@ function textOf(manifest: Document): string {
   return manifest.toString({ lineWidth: 0 }).replace(/^(%YAML.*\n)?---\n/, '');
 }
 
-/** Keys of a document in a link are sorted by letter; people expect what it is before what happens in it. */
+/** Keys of a document in an older link are sorted by letter; people expect what it is before what happens in it. */
 const HEAD = [
   'apiVersion',
   'kind',
