@@ -10,7 +10,6 @@ const BUDGETS = { home: 150, scenario: 400, component: 80 };
 /** Budgets that are not met (docs/decisions/029). Each says so, and fails when it grows beyond this. */
 const OVERDRAWN = {
   'a scenario of a cluster with Kubernetes': 510,
-  'a scenario of a laboratory': 410,
   'apiserver alone': 180,
 };
 const ASSETS = 'dist/assets/';
