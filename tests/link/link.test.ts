@@ -123,3 +123,8 @@ test('a whole link that was changed on its way never throws', async () => {
     }),
   );
 });
+
+test('a payload keeps the order of its keys', async () => {
+  const decoded = await decodePayload(await encodePayload({ b: { z: 1, y: 2 }, a: 3 }), 'x');
+  expect(JSON.stringify(decoded)).toContain('{"b":{"z":1,"y":2},"a":3}');
+});
