@@ -189,6 +189,8 @@ globalThis.document?.addEventListener(
   { capture: true },
 );
 
+globalThis.window?.addEventListener('online', () => [...lostStyles].map(restyle));
+
 /** Whose it is cannot be known, so one that fails again holds nobody up. */
 function restyle(lost: HTMLLinkElement): Promise<unknown> {
   const again = lost.cloneNode();

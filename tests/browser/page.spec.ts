@@ -27,12 +27,11 @@ test('a part that does not arrive stays in its place, and comes with "try again"
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
 });
 
-test('styles that did not arrive come with the second try', async ({ page }) => {
+test('styles that did not arrive come when the network is back', async ({ page }) => {
   await page.route('**/assets/Stage-*.css', (route) => route.abort());
-  await page.goto('./#/s/first-election?free=1&t=0s');
-  await expect(failed(page).first()).toBeVisible();
-  await page.unroute('**/assets/Stage-*.css');
+  await open(page, '#/s/first-election?free=1&t=0s');
   const styles = page.waitForResponse('**/assets/Stage-*.css');
+  await page.unroute('**/assets/Stage-*.css');
   await page.evaluate(() => window.dispatchEvent(new Event('online')));
   expect((await styles).ok()).toBe(true);
 });
