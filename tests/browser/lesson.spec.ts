@@ -29,8 +29,7 @@ for (const id of WATCHED)
       test(`${id} fits at ${width}×${height} in every step, ${lang}`, async ({ page }) => {
         await page.setViewportSize({ width, height });
         // Every step stands at once: what plays first would be pressed to its end instead of on.
-        await page.emulateMedia({ reducedMotion: 'reduce' });
-        await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
+        await reduceMotion(page);
         await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
         // No key leads on before the first scene has come.
         await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
@@ -131,6 +130,12 @@ function faultsOf(page: Page): Promise<readonly string[]> {
   });
 }
 
+/** The page hears of it with its next frame: a lesson that was opened before that would play. */
+async function reduceMotion(page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
+}
+
 function sentence(page: Page) {
   return page.locator('.say p').first();
 }
@@ -139,7 +144,7 @@ const next = (page: Page) => page.locator('.steps .next');
 
 /** Like somebody who wants to see how it ends: to the question, or to the last picture. */
 async function toTheEndOf(page: Page, step: number, id = 'first-election'): Promise<void> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await reduceMotion(page);
   await open(page, `#/s/${id}?lang=en&step=${step}`);
   await expect(sentence(page)).toHaveAttribute('data-step', String(step));
 }
@@ -268,7 +273,7 @@ test('the end sets the note apart from its correction, and its task goes along i
 });
 
 test('a pod in the picture is an answer, and a wrong one gets its own reason', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await reduceMotion(page);
   await open(page, '#/s/preemption?lang=en');
   const pods = page.locator('.candidates').getByRole('button');
   await expect(pods).toHaveCount(3);
@@ -349,7 +354,7 @@ test('on a phone the last picture stands above the words of the end', async ({ p
 });
 
 test('whatever is clicked has something to say, in the words of the lesson', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await reduceMotion(page);
   for (const [hash, thing, said] of [
     ['minority-leader?lang=en&step=4', 'client/writer', 'writer does not learn what became of'],
     ['minority-leader?lang=ko&step=4', 'client/writer', '쓰는 쪽'],
@@ -391,7 +396,7 @@ test('a clicker makes the screen black, and the next press brings the light back
 });
 
 test('a lesson is accessible in both themes', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await reduceMotion(page);
   for (const [theme, step] of [
     ['light', 3],
     ['dark', 4],
