@@ -62,7 +62,7 @@ const VISITS = [
   { name: 'Lesson', test: /app\/lesson\/LessonPage\.tsx$/, priority: 2 },
   {
     name: 'Stage',
-    test: /app\/(?:stage\/Stage|lesson\/Questions|acting\/ActingBar|timeline\/extras)\.tsx$/,
+    test: /app\/(?:stage\/Stage|lesson\/Questions|acting\/ActingBar|timeline\/extras)\.tsx$|network\/page\/Cutter\.tsx$/,
     priority: 2,
   },
   {
@@ -84,13 +84,20 @@ const VISITS = [
 const THREADS = [
   CEL,
   { name: 'thread', test: /player\/worker\.ts$/ },
+  // Whoever has it first would otherwise be fetched by all who hash.
+  { name: 'sha256', test: /kernel\/sha256\.ts$/ },
   // Laboratories have members of etcd as well.
-  { name: 'members', test: /components\/etcd\/sim\/founding\.ts$/ },
+  { name: 'members', test: /components\/etcd\/(?:sim\/founding|types)\.ts$/ },
   ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
     name,
     test: new RegExp(`components/${name}/part\\.ts$`),
   })),
 ];
+
+/** Of what a component is made of, page and worker each take what they use. */
+const TREESHAKE = {
+  moduleSideEffects: [{ test: /\/src\/(?:components|kernel)\/.*\.ts$/, sideEffects: false }],
+};
 
 /** The document itself asks for the page's own code: its entry would do so one journey later. */
 function preloadPage(): Plugin {
@@ -118,11 +125,12 @@ export default defineConfig({
     format: 'es',
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
+      treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
       output: {
         codeSplitting: { groups: THREADS },
         // `npm run size` asks whose they are.
         chunkFileNames: ({ facadeModuleId }) =>
-          `assets/${/components\/(\w+)\/part\.ts$/.exec(facadeModuleId ?? '')?.[1] ?? '[name]'}-[hash].js`,
+          `assets/${/\w+(?=\/part\.ts$)/.exec(facadeModuleId ?? '')?.[0] ?? '[name]'}-[hash].js`,
       },
     },
   },
@@ -136,10 +144,7 @@ export default defineConfig({
       // Running scenarios for their first pictures is most of the build, on purpose.
       checks: { pluginTimings: false },
       output: { codeSplitting: { groups: VISITS } },
-      treeshake: {
-        // Of what a component is made of, the page takes what it uses: the rest is for the worker.
-        moduleSideEffects: [{ test: /\/src\/(?:components|kernel)\/.*\.ts$/, sideEffects: false }],
-      },
+      treeshake: TREESHAKE,
     },
   },
   preview: { port: 4173 },

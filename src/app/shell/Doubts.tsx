@@ -11,8 +11,16 @@ import { useOrreryState } from '../../ui/orrery';
 /** What somebody's own document says and its run does not do: told to whoever can change it. */
 
 export const texts = {
-  en: { title: 'Not everything in this document happens.', dismiss: 'Hide this message' },
-  ko: { title: '이 문서에 적힌 일이 모두 일어나지는 않아요.', dismiss: '이 메시지 숨기기' },
+  en: {
+    title: 'Not everything in this document happens.',
+    places: (count: number) => `Where (${count})`,
+    dismiss: 'Hide this message',
+  },
+  ko: {
+    title: '이 문서에 적힌 일이 모두 일어나지는 않아요.',
+    places: (count: number) => `${count}곳 보기`,
+    dismiss: '이 메시지 숨기기',
+  },
 } as const;
 
 const reader = later(() => import('../../scenario/yaml'));
@@ -21,7 +29,8 @@ export default function Doubts() {
   const run = useOrreryState((state) => state.run);
   const isUntouched = useOrreryState(({ branches }) => branches.current === 'A');
   const source = useOrreryState(({ view }) => view.source);
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const words = texts[lang];
   const [said, setSaid] = useState<readonly string[]>([]);
   const [hidden, setHidden] = useState<unknown>(null);
   const scenario = run?.input.scenario;
@@ -31,7 +40,7 @@ export default function Doubts() {
     const found = [
       ...doubtsOf(run.input.scenario),
       ...gapsOf(run.input.scenario, run.lesson.steps),
-      ...[...(run.refused ?? []), ...unmodelledIn(run.input.scenario)].map((one) => ({
+      ...[...(run.refused ?? []), ...unmodelledIn(run.input.scenario, lang)].map((one) => ({
         ...one,
         atKey: false,
       })),
@@ -43,7 +52,7 @@ export default function Doubts() {
     return () => {
       isCurrent = false;
     };
-  }, [run, isUntouched, source]);
+  }, [run, isUntouched, source, lang]);
 
   if (said.length === 0 || !isUntouched || hidden === scenario) return null;
   return (
@@ -51,11 +60,17 @@ export default function Doubts() {
       <p>
         <b>{words.title}</b>
       </p>
-      <ul lang="en">
-        {said.map((one) => (
-          <li key={one}>{one}</li>
-        ))}
-      </ul>
+      {/* On a phone the list would leave no room for the run. */}
+      <details open={window.innerWidth >= 640}>
+        <summary>{words.places(said.length)}</summary>
+        <ul>
+          {said.map((one) => (
+            <li key={one} lang={/[가-힣]/.test(one) ? 'ko' : 'en'}>
+              {one}
+            </li>
+          ))}
+        </ul>
+      </details>
       <p className="buttons">
         <button type="button" className="btn" onClick={() => setHidden(scenario)}>
           {words.dismiss}

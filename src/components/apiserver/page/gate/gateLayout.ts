@@ -13,7 +13,7 @@ import {
   type Word,
   withSelection,
 } from '../clusterMarks';
-import { type GateTexts, SWITCHES, verdictOf } from './gateTexts';
+import { decisionsOf, type GateTexts, SWITCHES, verdictOf } from './gateTexts';
 
 /** The pipeline as a lesson tells it: who asks, the stations in the API server and etcd, and the answer under them. */
 
@@ -288,7 +288,8 @@ function stationOf(input: GateInput, plan: Plan, station: Station, passage: Pass
           'detail',
         ),
       ];
-  const why = fate === 'ahead' ? [] : (step?.facts.slice(0, 1) ?? []);
+  const decided = station === 'authorization' && passage && decisionsOf(passage, texts).at(-1);
+  const why = fate === 'ahead' ? [] : decided ? [decided] : (step?.facts.slice(0, 1) ?? []);
   return {
     ...{ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
     id: `station-${station}`,
