@@ -106,6 +106,7 @@ for (const { name, width, height } of SIZES)
     await open(page, `#/s/${ID}?t=12s&free=1${theme}`);
     await page.locator('.cap-strip [data-entity="lab/etcd/n1"]').dispatchEvent('click');
     await expect(page.locator(CARD)).toHaveAttribute('data-entity', 'lab/etcd/n1');
+    if (name === 'study') await expect.poll(() => activeStates(page)).toHaveLength(1);
     if (name !== 'phone') await expectAccessible(page);
     const wide = await page.evaluate(
       () => document.documentElement.scrollWidth - window.innerWidth,

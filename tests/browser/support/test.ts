@@ -194,8 +194,22 @@ export async function expectAccessible(page: Page): Promise<void> {
     );
   const violations = await page.evaluate(async (values) => {
     const { axe } = window as unknown as { axe: typeof Axe };
-    const found = await axe.run({ runOnly: { type: 'tag', values }, resultTypes: ['violations'] });
-    return found.violations;
+    // What arrives or moves while it is measured would be missed, or seen on another thing's ground.
+    for (let looks = 1; ; looks += 1) {
+      await new Promise((resolve) => setTimeout(resolve, 150));
+      await Promise.allSettled(document.getAnimations().map(({ finished }) => finished));
+      let hasChanged = false;
+      const observer = new MutationObserver(() => {
+        hasChanged = true;
+      });
+      observer.observe(document.body, { childList: true, subtree: true });
+      const found = await axe.run({
+        runOnly: { type: 'tag', values },
+        resultTypes: ['violations'],
+      });
+      observer.disconnect();
+      if (!hasChanged || looks === 3) return found.violations;
+    }
   }, TAGS);
   expect(
     violations.map(
