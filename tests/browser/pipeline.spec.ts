@@ -1,7 +1,7 @@
 import { expect, expectAccessible, open, test } from './support/test';
 
 test('a request is sent from the panel, says why it stops, and passes under another option', async ({
-  page,
+  reloading: page,
 }) => {
   await open(page, '#/s/rejected?t=17s&lang=en');
   const panel = page.locator('.pipeline');
