@@ -29,6 +29,9 @@ const image = v.pipe(
     exits: v.optional(v.nullable(integer(0, 255)), null),
     /** … so long after its start. */
     after: v.optional(duration, '0s'),
+    /** Only so many of its first starts on a machine end with that code, or only those before an instant; others with 0. */
+    first: v.optional(integer(1, 1_000)),
+    before: v.optional(duration),
     uses: v.optional(
       v.strictObject({
         cpu: v.optional(quantity, '0'),
@@ -46,12 +49,14 @@ const image = v.pipe(
     ),
   }),
   v.transform(
-    ({ size, missing, ready, exits, after, uses, asks }): ImageSpec => ({
+    ({ size, missing, ready, exits, after, first, before, uses, asks }): ImageSpec => ({
       bytes: unitsOf(size),
       missing,
       ready: ready === 'never' ? null : ready,
       exits,
       after,
+      ...(first !== undefined && { first }),
+      ...(before !== undefined && { before }),
       uses: {
         milliCpu: milliValueOf(uses.cpu),
         bytes: unitsOf(uses.memory),

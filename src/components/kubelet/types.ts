@@ -44,6 +44,9 @@ export interface ImageSpec {
   readonly exits: number | null;
   /** So long after its start, if it ends. */
   readonly after: Micros;
+  /** `exits` holds for so many starts on a machine, and for those before an instant; all others end with 0. */
+  readonly first?: number;
+  readonly before?: Micros;
   readonly uses: Appetite;
   readonly asks: Asking | null;
 }
@@ -149,6 +152,8 @@ export interface Machine {
   readonly lastAddress: number;
   /** Containers made so far. */
   readonly made: number;
+  /** Starts by full references, of images whose first ones are special. */
+  readonly starts?: Readonly<Record<string, number>>;
 }
 
 /** A pod as containerd knows it. */

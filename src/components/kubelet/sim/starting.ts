@@ -1,7 +1,7 @@
 import type { Micros } from '../../../kernel/types';
 import { isEnabled, isSince } from '../../../kube/release';
 import type { Container, Pod } from '../../../kube/types';
-import type { Backoff, Round, Why } from '../types';
+import type { Backoff, ImageSpec, Round, Why } from '../types';
 import { environmentError } from './configMaps';
 import { newestOf, withContainer } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -204,13 +204,14 @@ export function endStart(turn: KubeletTurn, uid: string): void {
     changeWorker(turn, uid, { hasFailed: true });
     return;
   }
-  const { state, now, self } = turn;
   const { image = '' } = container;
+  const known = thisTime(turn, image);
+  const { state, now, self } = turn;
   const last = newestOf(runtimeOf(turn, uid), name);
   const started = withContainer(state.machine, uid, {
     name,
     image: fullReference(image),
-    program: programOf(container, knownImage(state.spec.images, image)),
+    program: programOf(container, known),
     cgroup: cgroupOf(container),
     restarts: last === null ? 0 : last.restarts + 1,
     now,
@@ -225,6 +226,19 @@ export function endStart(turn: KubeletTurn, uid: string): void {
     : [`Created container: ${name}`, `Started container ${name}`];
   say(turn, worker.pod, 'Normal', 'Created', said[0] ?? '', name);
   say(turn, worker.pod, 'Normal', 'Started', said[1] ?? '', name);
+}
+
+/** What an image does at this start, which is counted if that matters. */
+function thisTime(turn: KubeletTurn, image: string): ImageSpec | null {
+  const { machine, spec } = turn.state;
+  const known = knownImage(spec.images, image);
+  if (known === null || known.exits === null) return known;
+  const { first, before = Number.POSITIVE_INFINITY } = known;
+  const full = fullReference(image);
+  const count = (machine.starts?.[full] ?? 0) + 1;
+  if (first !== undefined)
+    setMachine(turn, { ...machine, starts: { ...machine.starts, [full]: count } });
+  return count > (first ?? count) || turn.now >= before ? { ...known, exits: 0 } : known;
 }
 
 /** As Go prints a duration, to the millisecond: `1.1s`, `400ms`, `1m20s`. */
