@@ -1,5 +1,7 @@
 import { FLAG_NAMES } from './apiserver/commandLine';
+import { isForManager } from './apiserver/verbs';
 import type { Refused } from './contract';
+import { MANAGER_FLAGS } from './controllers/commandLine';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
 import { guessIn } from './kubelet/sim/software';
 import type { KubeSpec } from './spec';
@@ -400,8 +402,8 @@ interface Written {
   readonly timeline: readonly { readonly action: Deed }[];
 }
 
-function idleFlags(flags: object, ...path: Refused['path']): Refused[] {
-  const names = Object.keys(flags).filter((name) => !FLAG_NAMES.some((one) => one === name));
+function idleFlags(flags: object, known: readonly string[], ...path: Refused['path']): Refused[] {
+  const names = Object.keys(flags).filter((name) => !known.includes(name));
   const message = `Not modelled, so of no effect here: --${names.join(', --')}`;
   return names.length > 0
     ? [{ path, message, remedy: 'whether a real server takes them is not checked' }]
@@ -422,10 +424,18 @@ export function unmodelledIn(
     );
   return once([
     ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
-      idleFlags(flags, 'cluster', 'apiserver'),
+      idleFlags(flags, FLAG_NAMES, 'cluster', 'apiserver'),
     ),
+    ...idleFlags(kube?.controllers.line ?? {}, MANAGER_FLAGS, 'cluster', 'controllers'),
     ...timeline.flatMap(({ action }, i) =>
-      action.do === 'flags' ? idleFlags(action.set as object, 'timeline', i) : [],
+      action.do === 'flags'
+        ? idleFlags(
+            action.set as object,
+            isForManager(action as object) ? MANAGER_FLAGS : FLAG_NAMES,
+            'timeline',
+            i,
+          )
+        : [],
     ),
     ...among(kube?.objects ?? []),
     ...timeline.flatMap(({ action }, i) =>

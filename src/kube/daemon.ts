@@ -104,6 +104,20 @@ export function exit<S>(turn: Turn<S>, why: string): void {
   wake(turn, 'exit', 0, { type: 'EXIT' });
 }
 
+export interface Failing extends ProcessState {
+  /** Why it does not start, and how often in a row; null = it did. */
+  readonly failure: { readonly why: string; readonly times: number } | null;
+}
+
+/** CrashLoopBackOff: 10 s, doubled up to 5 min (pkg/kubelet/kubelet.go). */
+export function failToStart<S extends Failing>(turn: Turn<S>, why: string): void {
+  const times = turn.state.failure?.times ?? 0;
+  turn.state = { ...turn.state, status: 'stopped', failure: { why, times: times + 1 } };
+  note(turn, 'exited', { why });
+  const seconds = Math.min(10 << Math.min(times, 5), 300);
+  wake(turn, 'restart', seconds * 1_000_000, { type: 'START' });
+}
+
 /** A reason in the trace; `cause` = an earlier event that it rests on. */
 export function note<S>(
   { self, effects }: Turn<S>,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { nearest, suggestion } from '../suggest';
 
-/** How documents and verbs write an API server's flags and files. */
+/** How documents and verbs write flags, the controller-manager's too, and an API server's files. */
 
 /** Every page knows these names; their records in `flags.ts` are fetched with a cluster. */
 export const FLAG_NAMES = [
@@ -30,33 +30,35 @@ export const FLAG_NAMES = [
 export type FlagName = (typeof FLAG_NAMES)[number];
 
 /** A command line: what stands behind each `--name=`. */
-export type Flags = { readonly [N in FlagName]?: string };
+export type Flags<Name extends string = FlagName> = { readonly [N in Name]?: string };
 /** null takes a flag off the command line. */
-export type FlagChanges = { readonly [N in FlagName]?: string | null };
+export type FlagChanges = Readonly<Record<string, string | null>>;
 
 const text = v.pipe(v.string(), v.maxLength(2_000));
 
 /** Whether a value makes sense is for the server to say, when it starts. */
-export const flagChanges = v.record(
-  v.pipe(
-    text,
-    // The real server has some 150 more, none of them so near to one of ours. They are kept, and warned of.
-    v.check(
-      (name) => /^[a-z][a-z\d-]*$/.test(name) && (nearest(name, FLAG_NAMES, 2) ?? name) === name,
-      ({ input }) => `no such flag: ${suggestion(input, FLAG_NAMES)}`,
+export const flagChanges = (known: readonly string[]) =>
+  v.record(
+    v.pipe(
+      text,
+      // The real server has some 150 more, none of them so near to one of ours. They are kept, and warned of.
+      v.check(
+        (name) => /^[a-z][a-z\d-]*$/.test(name) && (nearest(name, known, 2) ?? name) === name,
+        ({ input }) => `no such flag: ${suggestion(input, known)}`,
+      ),
     ),
-  ),
-  v.pipe(
-    v.union(
-      [text, v.number(), v.boolean(), v.array(text), v.null()],
-      'write a value, a list, or null to leave the flag out',
+    v.pipe(
+      v.union(
+        [text, v.number(), v.boolean(), v.array(text), v.null()],
+        'write a value, a list, or null to leave the flag out',
+      ),
+      v.transform((value) => (value === null ? null : String(value))),
     ),
-    v.transform((value) => (value === null ? null : String(value))),
-  ),
-);
+  );
 
 /** Also as a shell has it, or as the `command` of a static pod. */
-export const commandLine = v.pipe(v.unknown(), v.transform(pasted), flagChanges);
+export const commandLineOf = (known: readonly string[]) =>
+  v.pipe(v.unknown(), v.transform(pasted), flagChanges(known));
 
 function pasted(line: unknown): unknown {
   if (typeof line !== 'string' && !Array.isArray(line)) return line;
@@ -64,12 +66,12 @@ function pasted(line: unknown): unknown {
   const whole = [line]
     .flat()
     .join(' ')
-    .replace(/^\S*kube-apiserver|\\\s|["']/g, '');
-  for (const one of ` ${whole}`.split(/\s--?(?=[a-z])/)) {
+    .replace(/^\S*kube-(apiserver|controller-manager)|\\\s|["']/g, '');
+  for (const one of ` ${whole}`.split(/(?<!--controllers)\s--?(?=[a-z])/)) {
     const [name, value = 'true'] = one.trim().split(/[=\s]\s*(.*)/s);
     if (!name) continue;
     // Lists add up; of other flags the last one holds.
-    const before = /(plugins|origins|mode)$/.test(name) && flags.get(name);
+    const before = /(plugins|origins|mode|^controllers)$/.test(name) && flags.get(name);
     flags.set(name, before ? `${before},${value}` : value);
   }
   return Object.fromEntries(flags);
@@ -121,7 +123,7 @@ export const READ_POLICY = {
   'audit-log-path': '/var/log/kubernetes/audit/audit.log',
 };
 
-export function changed(flags: Flags, changes: FlagChanges): Flags {
+export function changed(flags: Flags<string>, changes: FlagChanges): Flags<string> {
   const all = Object.entries({ ...flags, ...changes });
-  return Object.fromEntries(all.filter(([, value]) => value !== null));
+  return Object.fromEntries(all.filter((one): one is [string, string] => one[1] !== null));
 }

@@ -15,13 +15,28 @@ interface Flag<T> {
   readonly ignored?: Text & { is(flags: Flags): boolean };
 }
 
-export type FlagValues = {
-  readonly [N in FlagName]: Exclude<ReturnType<(typeof FLAGS)[N]['read']>, Error>;
+type Readers = Readonly<Record<string, Pick<Flag<unknown>, 'read' | 'usual'>>>;
+export type ValuesOf<R extends Readers> = {
+  readonly [N in keyof R]: Exclude<ReturnType<R[N]['read']>, Error>;
 };
+export type FlagValues = ValuesOf<typeof FLAGS>;
+
+/** A text = how pflag refuses the line. */
+export function valuesOf<R extends Readers>(readers: R, line: Flags<string>): ValuesOf<R> | string {
+  const values: [string, unknown][] = [];
+  for (const [name, { read, usual }] of Object.entries(readers)) {
+    const text = line[name] ?? usual;
+    const value = read(text);
+    if (value instanceof Error)
+      return `invalid argument ${quoted(text)} for "--${name}" flag: ${value.message}`;
+    values.push([name, value]);
+  }
+  return Object.fromEntries(values) as ValuesOf<R>; // each by its own reader
+}
 
 const quoted = JSON.stringify;
 const word = (text: string) => text;
-const list = (text: string): readonly string[] => (text === '' ? [] : fieldsOf(text));
+export const list = (text: string): readonly string[] => (text === '' ? [] : fieldsOf(text));
 
 /** A line of CSV: commas between quotation marks part nothing. */
 export function fieldsOf(line: string): string[] {
@@ -30,13 +45,13 @@ export function fieldsOf(line: string): string[] {
   );
 }
 
-function truth(text: string): boolean | Error {
+export function truth(text: string): boolean | Error {
   if (/^(1|t|T|true|True|TRUE)$/.test(text)) return true;
   if (/^(0|f|F|false|False|FALSE)$/.test(text)) return false;
   return new Error(`strconv.ParseBool: parsing ${quoted(text)}: invalid syntax`);
 }
 
-function whole(text: string): number | Error {
+export function whole(text: string): number | Error {
   const why = /^[+-]?\d+$/.test(text) ? 'value out of range' : 'invalid syntax';
   if (/^[+-]?\d{1,18}$/.test(text)) return Number(text);
   return new Error(`strconv.ParseInt: parsing ${quoted(text)}: ${why}`);

@@ -5,7 +5,8 @@ import { integer, name } from '../values';
 import {
   auditPolicy,
   changed,
-  commandLine,
+  commandLineOf,
+  FLAG_NAMES,
   type Flags,
   READ_POLICY,
   READ_TOKENS,
@@ -22,6 +23,8 @@ const KUBEADM: Flags = {
   'tls-cert-file': '/etc/kubernetes/pki/apiserver.crt',
   'tls-private-key-file': '/etc/kubernetes/pki/apiserver.key',
 };
+
+const commandLine = commandLineOf(FLAG_NAMES);
 
 export const apiserver = v.pipe(
   v.strictObject({

@@ -1,10 +1,11 @@
 import * as v from 'valibot';
 import type { Body } from '../../kernel/types';
+import { MANAGER_FLAGS } from '../controllers/commandLine';
 import type { KubeSpec } from '../spec';
 import { suggestion } from '../suggest';
 import { name } from '../values';
 import { type Around, verb } from '../verb';
-import { auditPolicy, type FlagChanges, flagChanges, tokenFile } from './commandLine';
+import { auditPolicy, FLAG_NAMES, type FlagChanges, flagChanges, tokenFile } from './commandLine';
 
 interface Aimed {
   readonly target?: string | undefined;
@@ -17,21 +18,38 @@ function unknownServer({ target }: Aimed, _lab: unknown, kube: KubeSpec | null) 
   return { field: 'target', message, remedy: suggestion(target, names) };
 }
 
+const MANAGER = 'controller-manager';
+
+export function isForManager({ target }: Aimed): boolean {
+  return target?.includes(MANAGER) === true;
+}
+
+function unknownManager({ target = '' }: Aimed, kube: KubeSpec | null) {
+  const names = [MANAGER, ...(kube?.controllers.names ?? [])];
+  if (names.includes(target)) return null;
+  return { field: 'target', message: `there is no "${target}"`, remedy: suggestion(target, names) };
+}
+
 function toServers<B extends Body>({ target }: Aimed, around: Around, body: B) {
   return around
-    .entities(/^apiserver\//)
-    .filter((id) => target === undefined || id === `apiserver/${target}`)
+    .entities(isForManager({ target }) ? /^controllers\// : /^apiserver\//)
+    .filter((id) => target === undefined || target === MANAGER || id.endsWith(`/${target}`))
     .map((to) => ({ to, body }));
 }
 
 const flags = verb('flags', {
   on: 'kubernetes',
   about:
-    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away; `audit` writes the file of --audit-policy-file anew. The server ends, and starts with them a second later.',
+    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away; `audit` writes the file of --audit-policy-file anew. The server ends, and starts with them a second later. The same for a controller-manager; the target `controller-manager` means all its copies.',
   example: { set: { 'allow-privileged': 'false' } },
-  fields: { target: v.optional(name), set: flagChanges, audit: v.optional(auditPolicy) },
+  fields: {
+    target: v.optional(name),
+    set: flagChanges([...FLAG_NAMES, ...MANAGER_FLAGS]),
+    audit: v.optional(auditPolicy),
+  },
   takesRoles: false,
-  refuses: unknownServer,
+  refuses: (action, lab, kube) =>
+    isForManager(action) ? unknownManager(action, kube) : unknownServer(action, lab, kube),
   direct: (action, around) =>
     toServers(action, around, {
       type: 'FLAGS',

@@ -12,6 +12,7 @@ export const controllersNames: Names = {
     'leaseLost',
     'exited',
     'synced',
+    'resync',
     'scaled',
     'taints',
     'nodeSilent',

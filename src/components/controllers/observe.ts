@@ -79,6 +79,8 @@ export function viewControllers(id: string, state: ControllersState): Controller
   const view: ControllersView = {
     kind: 'controllers',
     id,
+    line: state.line,
+    failure: state.failure?.why ?? '',
     name,
     status,
     isLeading: isLeading(state),

@@ -4,6 +4,7 @@ import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
+import { flagsOf, type ManagerFlags } from './flags';
 import { viewControllers } from './observe';
 import { controllersProcess } from './sim/manager';
 import type { ControllersState } from './types';
@@ -36,6 +37,10 @@ function stateOf(name: string, kube: KubeSpec, seed: number): ControllersState {
     epoch: kube.epoch,
     seed,
     release: kube.release,
+    line: kube.controllers.line,
+    syncTime: kube.controllers.syncTime,
+    flags: flagsOf({}, kube.release) as ManagerFlags, // the defaults are sound
+    failure: null,
     connection: connect(certificate('system:kube-controller-manager'), apiServersOf(kube)),
     election: candidate(name, 'kube-controller-manager'),
     recorder: recorder({ component: 'kube-controller-manager' }),

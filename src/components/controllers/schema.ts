@@ -1,13 +1,37 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
+import { changed, commandLineOf } from '../apiserver/commandLine';
 import { copiesOf } from '../spec';
-import { integer } from '../values';
+import { integer, span } from '../values';
+import { type CommandLine, MANAGER_FLAGS } from './commandLine';
 import type { ControllersSpec } from './types';
+
+/** Of what kubeadm writes into the static pod, what has an effect here. */
+const KUBEADM: CommandLine = {
+  controllers: '*,bootstrapsigner,tokencleaner',
+  'leader-elect': 'true',
+  'use-service-account-credentials': 'true',
+};
+
+const controller = v.pipe(
+  v.string(),
+  v.regex(/^[a-z-]+-controller$/, 'write its whole name, such as replicaset-controller'),
+);
 
 export const controllers = v.strictObject({
   replicas: v.optional(integer(1, 5), 1),
+  flags: v.optional(commandLineOf(MANAGER_FLAGS), {}),
+  syncTime: v.optional(v.record(controller, span), {}),
 });
 
-export function controllersOf({ replicas }: InferOutput<typeof controllers>): ControllersSpec {
-  return { names: copiesOf('controller-manager', replicas) };
+export function controllersOf({
+  replicas,
+  flags,
+  ...rest
+}: InferOutput<typeof controllers>): ControllersSpec {
+  return {
+    names: copiesOf('controller-manager', replicas),
+    line: changed(KUBEADM, flags),
+    ...rest,
+  };
 }

@@ -4,18 +4,25 @@ import type { Answer, Connection, Informer } from '../../kube/client/apiClient';
 import type { Election } from '../../kube/client/leaderElection';
 import type { Recorder } from '../../kube/client/recorder';
 import type { Bucket, WorkQueue } from '../../kube/client/workqueue';
-import type { ProcessState } from '../../kube/daemon';
+import type { Failing } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
+import type { CommandLine } from './commandLine';
+import type { ManagerFlags } from './flags';
 
 /** kube-controller-manager: one process, many controllers. */
 
 export interface ControllersSpec {
   /** Short names of its copies; one of them works, the others stand by. */
   readonly names: readonly string[];
+  readonly line: CommandLine;
+  /** How long a worker holds a key before it looks and acts, by the names of controllers. */
+  readonly syncTime: Readonly<Record<string, Micros>>;
 }
 
-export interface ControllersState extends ProcessState {
+export interface ControllersState extends Failing, Pick<ControllersSpec, 'line' | 'syncTime'> {
+  /** What it has made of its command line when it started. */
+  readonly flags: ManagerFlags;
   readonly name: string;
   readonly release: Release;
   readonly connection: Connection;
@@ -89,6 +96,9 @@ export interface ControllersView {
   /** `controllers/controller-manager`. */
   readonly id: string;
   readonly name: string;
+  readonly line: CommandLine;
+  /** Why it does not start; '' = it does. */
+  readonly failure: string;
   readonly status: 'running' | 'stopped' | 'paused';
   readonly isLeading: boolean;
   readonly controllers: readonly ControllerView[];

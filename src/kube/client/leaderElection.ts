@@ -91,7 +91,7 @@ export function claim(
   },
 ): Claim | null {
   const renewTime = microTime(epoch, now);
-  const leaseDurationSeconds = times.duration / 1_000_000;
+  const leaseDurationSeconds = Math.floor(times.duration / 1_000_000);
   const fresh = { holderIdentity: holder, leaseDurationSeconds };
   if (lease === null) return { ...fresh, acquireTime: renewTime, renewTime, leaseTransitions: 0 };
   const { holderIdentity = '', acquireTime = renewTime, leaseTransitions = 0 } = lease.spec;
@@ -105,9 +105,20 @@ function isValid({ spec }: Lease, seenAt: Micros, now: Micros): boolean {
   return seenAt + (spec.leaseDurationSeconds ?? 0) * 1_000_000 > now;
 }
 
-/** Whether these times leave a leader the time to notice that it is none any more (leaderelection.go, NewLeaderElector). */
-export function areValid({ duration, renewDeadline, retryPeriod }: LeaseTimes): boolean {
-  return retryPeriod > 0 && duration > renewDeadline && renewDeadline > JITTER * retryPeriod;
+/** '' = these times leave a leader the time to notice that it is none any more (leaderelection.go, NewLeaderElector). */
+export function faultOfTimes({ duration, renewDeadline, retryPeriod }: LeaseTimes): string {
+  if (duration <= renewDeadline) return 'leaseDuration must be greater than renewDeadline';
+  if (renewDeadline <= JITTER * retryPeriod)
+    return 'renewDeadline must be greater than retryPeriod*JitterFactor';
+  const none = Object.entries({ leaseDuration: duration, renewDeadline, retryPeriod }).find(
+    ([, time]) => time <= 0,
+  );
+  return none === undefined ? '' : `${none[0]} must be greater than zero`;
+}
+
+/** One request that hangs must not cost the lease (resourcelock, NewFromKubeconfig). */
+function patienceOf({ renewDeadline }: LeaseTimes): Micros {
+  return Math.max(Math.floor(renewDeadline / 2), 1_000_000);
 }
 
 const LEASES = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
@@ -155,7 +166,7 @@ export function hasResigned<S extends Standing>(turn: Turn<S>, answer: Answer): 
   const free = { holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now };
   const body = { ...lease, spec: { ...lease.spec, ...free } };
   const path = pathOf(LEASES, { namespace: NAMESPACE, name });
-  const timeout = times.renewDeadline / 2;
+  const timeout = patienceOf(times);
   call(turn, { method: 'PUT', path, body, timeout }, { type: 'LEASE_RELEASED' });
   return false;
 }
@@ -172,7 +183,7 @@ function attempt<S extends Standing>(turn: Turn<S>): void {
 function look<S extends Standing>(turn: Turn<S>, type = 'LEASE_SEEN'): void {
   const { name, times } = turn.state.election;
   const path = pathOf(LEASES, { namespace: NAMESPACE, name });
-  call(turn, { method: 'GET', path, timeout: times.renewDeadline / 2 }, { type });
+  call(turn, { method: 'GET', path, timeout: patienceOf(times) }, { type });
 }
 
 interface WrittenPurpose extends Body {
@@ -190,7 +201,7 @@ function write<S extends Standing>(turn: Turn<S>, over: Lease | null, isBlind = 
     tryAgain(turn);
     return;
   }
-  const timeout = times.renewDeadline / 2;
+  const timeout = patienceOf(times);
   const what: WrittenPurpose = { type: 'LEASE_WRITTEN', isBlind };
   if (over === null) {
     const metadata = { name, namespace: NAMESPACE };

@@ -1,5 +1,12 @@
-import { FLAG_NAMES, type Flags } from '../commandLine';
-import { allowsAll, FLAGS, type FlagValues, fieldsOf, goDuration, isIPv4 } from '../flags';
+import {
+  allowsAll,
+  FLAGS,
+  type FlagValues,
+  fieldsOf,
+  goDuration,
+  isIPv4,
+  valuesOf,
+} from '../flags';
 import { numberOfAddress } from '../kinds/serviceKind';
 import type { Machine, Options, RequestInfo, TokenUser } from '../types';
 import { faultOfOrigins } from './cors';
@@ -8,7 +15,7 @@ import { faultOfOrigins } from './cors';
 
 /** A text = the last words of a server that does not start. */
 export function optionsOf(machine: Machine): Options | string {
-  const values = valuesOf(machine.flags);
+  const values = valuesOf(FLAGS, machine.flags);
   if (typeof values === 'string') return values;
   const services = rangeOf(values['service-cluster-ip-range']);
   if (typeof services === 'string') return services;
@@ -88,18 +95,6 @@ function faultOfPair(certificate: string, key: string): string {
   return key === files[1]
     ? ''
     : 'tls: found a certificate rather than a key in the PEM for the private key';
-}
-
-function valuesOf(flags: Flags): FlagValues | string {
-  const values: Record<string, unknown> = {};
-  for (const name of FLAG_NAMES) {
-    const text = flags[name] ?? FLAGS[name].usual;
-    const value = FLAGS[name].read(text);
-    if (value instanceof Error)
-      return `invalid argument ${JSON.stringify(text)} for "--${name}" flag: ${value.message}`;
-    values[name] = value;
-  }
-  return values as FlagValues; // each was read by its own record
 }
 
 /** All that are found, in the order of cmd/kube-apiserver/app/options/validation.go. */

@@ -1,7 +1,7 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
-import { note, processOf, wake } from '../../../kube/daemon';
+import { failToStart, processOf, wake } from '../../../kube/daemon';
 import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
@@ -71,15 +71,6 @@ export const apiServer: Component<ApiServerState> = {
 type Edit =
   | { readonly type: 'TOKENS'; readonly file: string }
   | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
-
-/** CrashLoopBackOff: 10 s, doubled up to 5 min (pkg/kubelet/kubelet.go). */
-function failToStart(turn: ServerTurn, why: string): void {
-  const times = turn.state.failure?.times ?? 0;
-  turn.state = { ...turn.state, status: 'stopped', failure: { why, times: times + 1 } };
-  note(turn, 'exited', { why });
-  const seconds = Math.min(10 << Math.min(times, 5), 300);
-  wake(turn, 'restart', seconds * 1_000_000, { type: 'START' });
-}
 
 const living = processOf<ApiServerState>({
   fresh: (state) => ({

@@ -9,7 +9,7 @@ import { ask, controller, fail, type Job, type Sync } from './syncing';
 export const ephemeralVolumeController = controller<null>({
   name: 'ephemeral-volume-controller',
   signs: 'ephemeral_volume',
-  workers: 5,
+  workers: 'concurrent-ephemeralvolume-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
   hears: {

@@ -15,10 +15,10 @@ import { ask, controller, type Desk, fail, type Job, must, type Sync } from './s
 export const garbageCollector = controller<Graph>({
   name: 'garbage-collector-controller',
   account: 'generic-garbage-collector',
-  workers: 20,
+  workers: 'concurrent-gc-syncs',
   retries: Number.POSITIVE_INFINITY,
   // Each deletion takes two requests (startGarbageCollectorController).
-  rate: { burst: 30, every: 25_000 },
+  haste: { qps: 2, burst: 1 },
   memory: { dependents: SortedMap.of(), absent: [], waiting: SortedMap.of(), mapped: {} },
   hears: Object.fromEntries(
     Object.keys(RESOURCES).map((cache) => [cache, hear] as const),

@@ -1,17 +1,21 @@
 import { assert } from '../../../kernel/assert';
+import { drawFraction } from '../../../kernel/draw';
 import { SortedMap } from '../../../kernel/sortedMap';
-import type { Body, EventId } from '../../../kernel/types';
+import type { Body, Component, EventId } from '../../../kernel/types';
 import { type Answer, closeConnection, reconnected } from '../../../kube/client/apiClient';
 import { type Change, follow, listen } from '../../../kube/client/informer';
 import {
   campaign,
   candidate,
   hearElection,
+  leadUnopposed,
   tickElection,
 } from '../../../kube/client/leaderElection';
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
-import { processOf, type Turn, wake } from '../../../kube/daemon';
+import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
+import { changed, type FlagChanges } from '../../apiserver/commandLine';
+import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { daemonSetController } from './daemonset';
@@ -30,6 +34,7 @@ import { claimProtection, volumeProtection } from './protection';
 import { replicaSetController } from './replicaset';
 import { resourceQuotaController } from './resourcequota';
 import {
+  amountOf,
   begin,
   type Controller,
   type ControllerBody,
@@ -68,10 +73,29 @@ export const CONTROLLERS: readonly Controller[] = [
   ephemeralVolumeController,
 ];
 
+/** By the names of the shared caches. */
+const FOLLOWERS = new Map(
+  Object.keys(RESOURCES).map((cache) => [cache, CONTROLLERS.filter(({ hears }) => cache in hears)]),
+);
+const WITH_OWN_CACHES = CONTROLLERS.filter(({ hearsOwn }) => hearsOwn);
+
+/** Each one is a place in every state of a run. */
+const MOST_WORKERS = 500;
+
 type ManagerTurn = Turn<ControllersState>;
 
 /** kube-controller-manager: its controllers make what there is into what is wanted. */
-export const controllersProcess = processOf<ControllersState>({
+export const controllersProcess: Component<ControllersState> = {
+  react(state, event) {
+    if (event.body.type !== 'FLAGS') return living.react(state, event);
+    const line = changed(state.line, (event.body as Body & { readonly set: FlagChanges }).set);
+    // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
+    const replaced = { ...state, line, failure: null, status: 'running' } as const;
+    return living.react(replaced, { ...event, body: { type: 'EXIT' } });
+  },
+};
+
+const living = processOf<ControllersState>({
   fresh: (state) => ({
     ...state,
     connection: reconnected(state.connection),
@@ -80,35 +104,82 @@ export const controllersProcess = processOf<ControllersState>({
     controlled: {},
     controllers: {},
   }),
-  start: campaign,
+  start,
   hear,
   close: closeConnection,
 });
 
+function start(turn: ManagerTurn): void {
+  const { line, release, election } = turn.state;
+  const flags = flagsOf(line, release);
+  if (typeof flags === 'string') {
+    failToStart(turn, flags);
+    return;
+  }
+  const times = leaseTimesOf(flags);
+  turn.state = { ...turn.state, flags, failure: null, election: { ...election, times } };
+  if (flags['leader-elect']) campaign(turn);
+  else {
+    leadUnopposed(turn);
+    startControllers(turn);
+  }
+}
+
+/** Whoever has heard nothing has nothing new to do, and costs nothing. */
 function hear(turn: ManagerTurn): void {
   if (tickElection(turn) !== null) return;
   const { body } = turn.event;
-  // Whoever has heard nothing has nothing new to do, but for the moment when its caches are filled.
-  const busy = new Set(body.type === 'ApiResponse' ? CONTROLLERS : []);
   if (body.type === 'SYNC' || body.type === 'QUEUE') {
     const found = controllerFor(body);
     if (body.type === 'SYNC') begin(turn, found);
     else ripenQueue(turn, found);
-    busy.add(found);
-  }
-  if (tendMonitors(turn)) return;
-  const news = listen(turn);
-  for (const answer of news?.answers ?? []) hearAnswer(turn, answer);
-  for (const change of news?.changes ?? [])
-    for (const found of spread(turn, change)) busy.add(found);
-  for (const found of busy) attend(turn, found);
+    attend(turn, found);
+  } else
+    for (const found of body.type === 'RESYNC' ? resync(turn) : hearNews(turn)) attend(turn, found);
 }
 
-function hearAnswer(turn: ManagerTurn, answer: Answer): void {
+/** Gives those whom it concerns. */
+function hearNews(turn: ManagerTurn): Iterable<Controller> {
+  if (tendMonitors(turn)) return [garbageCollector];
+  const { informers } = turn.state.connection;
+  const news = listen(turn);
+  const hasListed =
+    turn.event.body.type !== 'ApiWatch' && turn.state.connection.informers !== informers;
+  const busy = new Set(hasListed ? CONTROLLERS : []);
+  for (const answer of news?.answers ?? []) hearAnswer(turn, answer, busy);
+  for (const change of news?.changes ?? []) spread(turn, change, busy);
+  return busy;
+}
+
+function hearAnswer(turn: ManagerTurn, answer: Answer, busy: Set<Controller>): void {
   const election = hearElection(turn, answer);
   if (election === 'elected') startControllers(turn);
   if (election !== null || hearRecorder(turn, answer)) return;
-  hearSync(turn, controllerFor(answer.what), answer);
+  const found = controllerFor(answer.what);
+  hearSync(turn, found, answer);
+  busy.add(found);
+}
+
+/** Once to twice --min-resync-period, drawn at each start (ResyncPeriod); informers take no less than a second. */
+function resyncLater(turn: ManagerTurn): void {
+  const { flags, seed, starts } = turn.state;
+  const period =
+    flags['min-resync-period'] * (1 + drawFraction(seed, `${turn.self}/resync`, starts));
+  if (period > 0) wake(turn, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
+}
+
+/** What the caches hold is told again, as an update that changes nothing. The server is not asked. */
+function resync(turn: ManagerTurn): Iterable<Controller> {
+  note(turn, 'resync', {});
+  for (const [informer, { objects }] of Object.entries(turn.state.connection.informers))
+    for (const found of FOLLOWERS.get(informer) ?? []) {
+      // It wants none (garbagecollector.go, ResourceResyncTime).
+      if (found === garbageCollector) continue;
+      for (const object of objects.values())
+        tell(turn, found, { informer, type: 'updated', object, before: object });
+    }
+  resyncLater(turn);
+  return CONTROLLERS;
 }
 
 /** Timers and requests of controllers say whose they are. */
@@ -125,9 +196,13 @@ function cachesOf({ hears, reads = [] }: Controller): Cache[] {
 
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(turn: ManagerTurn): void {
-  const followed = new Set(CONTROLLERS.flatMap(cachesOf));
-  const controllers = CONTROLLERS.map(({ name, workers, memory, limiter, period }) => {
-    const idle = Array.from({ length: workers }, () => IDLE);
+  const running = CONTROLLERS.filter(({ name }) => isSwitchedOn(name, turn.state.flags));
+  const followed = new Set(running.flatMap(cachesOf));
+  const controllers = running.map(({ name, workers, memory, limiter, period }) => {
+    const idle = Array.from(
+      { length: Math.min(amountOf(turn, workers), MOST_WORKERS) },
+      () => IDLE,
+    );
     const queue = period === undefined ? workQueue(limiter) : add(workQueue(limiter), ROUND);
     const because = SortedMap.of<readonly EventId[]>();
     return [
@@ -145,41 +220,62 @@ function startControllers(turn: ManagerTurn): void {
     follow(turn, name, {
       ...RESOURCES[name],
       query: '',
-      ...(name === 'namespaces' && { standsIn }),
+      ...(name === 'namespaces' && running.includes(garbageCollector) && { standsIn }),
     });
+  resyncLater(turn);
 }
 
 /** Tells a change to whoever follows that cache. */
-function spread(turn: ManagerTurn, change: Change): readonly Controller[] {
-  if (!(change.informer in RESOURCES)) {
-    const following = CONTROLLERS.filter(({ hearsOwn }) => hearsOwn);
-    for (const { name, hearsOwn } of following) hearsOwn?.(change, deskOf(turn, name));
-    return following;
+function spread(turn: ManagerTurn, change: Change, busy: Set<Controller>): void {
+  const following = FOLLOWERS.get(change.informer);
+  if (following !== undefined)
+    turn.state = { ...turn.state, controlled: withChange(turn.state.controlled, change) };
+  for (const found of following ?? WITH_OWN_CACHES) {
+    const before = turn.state;
+    tell(turn, found, change);
+    if (turn.state !== before) busy.add(found);
   }
-  const { controlled } = turn.state;
-  turn.state = { ...turn.state, controlled: withChange(controlled, change) };
-  const concerned = CONTROLLERS.filter(({ hears }) => change.informer in hears);
-  for (const { name, hears } of concerned)
-    hears[change.informer]?.(change as Change<never>, deskOf(turn, name));
-  return concerned;
 }
 
-function deskOf(turn: ManagerTurn, name: string): Desk {
-  return {
-    now: turn.now,
-    event: turn.event.id,
-    epoch: turn.state.epoch,
-    release: turn.state.release,
-    get caches() {
-      const { connection, controlled } = turn.state;
-      return { informers: connection.informers, controlled };
-    },
-    get memory() {
-      return stateOf(turn, name).memory;
-    },
-    remember: (change) => remember(turn, name, change),
-    queue: (key, after = 0) => enqueue(turn, name, key, after),
-  };
+function tell(turn: ManagerTurn, { name, hears, hearsOwn }: Controller, change: Change): void {
+  if (name in turn.state.controllers)
+    (hears[change.informer] ?? hearsOwn)?.(change as Change<never>, new OwnDesk(turn, name));
+}
+
+/** A class, since one is made for each controller at each change: it has two fields and no closures. */
+class OwnDesk implements Desk {
+  constructor(
+    private readonly turn: ManagerTurn,
+    private readonly name: string,
+  ) {}
+  get now() {
+    return this.turn.now;
+  }
+  get event() {
+    return this.turn.event.id;
+  }
+  get epoch() {
+    return this.turn.state.epoch;
+  }
+  get release() {
+    return this.turn.state.release;
+  }
+  get flags() {
+    return this.turn.state.flags;
+  }
+  get caches() {
+    const { connection, controlled } = this.turn.state;
+    return { informers: connection.informers, controlled };
+  }
+  get memory() {
+    return stateOf(this.turn, this.name).memory;
+  }
+  remember(change: (memory: unknown) => unknown): void {
+    remember(this.turn, this.name, change);
+  }
+  queue(key: string, after = 0): void {
+    enqueue(this.turn, this.name, key, after);
+  }
 }
 
 /** The time of delayed keys has come. */
@@ -196,7 +292,7 @@ function attend(turn: ManagerTurn, controller: Controller): void {
   if (
     hasWork &&
     cachesOf(controller).every((cache) => informers[cache]?.hasSynced === true) &&
-    !controller.awaitsOwn?.(deskOf(turn, name))
+    !controller.awaitsOwn?.(new OwnDesk(turn, name))
   )
     occupy(turn, controller);
   const { queue, alarm } = stateOf(turn, name);

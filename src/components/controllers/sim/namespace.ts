@@ -13,7 +13,7 @@ const SECOND = 1_000_000;
 /** Empties a namespace that is deleted, and then lets it go (pkg/controller/namespace). */
 export const namespaceController = controller<null>({
   name: 'namespace-controller',
-  workers: 10,
+  workers: 'concurrent-namespace-syncs',
   retries: Number.POSITIVE_INFINITY,
   // nsControllerRateLimiter
   limiter: {
@@ -24,7 +24,7 @@ export const namespaceController = controller<null>({
     ],
   },
   // It asks for every kind that there is (startNamespaceController).
-  rate: { burst: 3_000, every: 2_500 },
+  haste: { qps: 20, burst: 100 },
   memory: null,
   hears: {
     // By then every API server refuses what is new in it (namespaceDeletionGracePeriod).

@@ -2,12 +2,21 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
 import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
-import { isSince } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../../kube/types';
 import { allKnown, getting, known, patching, updating } from './owning';
 import { isReady, podsOn } from './pods';
-import { ask, controller, type Desk, fail, type Job, ROUND, type Sync, together } from './syncing';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  intervalOf,
+  type Job,
+  ROUND,
+  type Sync,
+  together,
+} from './syncing';
 
 const SECOND = 1_000_000;
 
@@ -20,14 +29,14 @@ export const nodeLifecycleController = controller<Memory>({
   name: 'node-lifecycle-controller',
   account: 'node-controller',
   signs: 'node-controller',
-  // --node-monitor-period
-  period: 5 * SECOND,
+  period: 'node-monitor-period',
   workers: 8,
   retries: Number.POSITIVE_INFINITY,
   memory: { beats: SortedMap.of(), health: SortedMap.of(), zones: SortedMap.of() },
   hears: { nodes: hearNode, leases: hearLease, pods: hearPod },
   sync: (job) => {
     if (job.key === ROUND) return monitor(job);
+    if (job.key.startsWith(TURN)) return takeTurn(job);
     return job.key.includes('/') ? syncPod(job) : syncNode(job);
   },
 });
@@ -54,14 +63,18 @@ interface Zone {
   readonly next: Micros;
 }
 
-/** Defaults of the flags of these names (nodelifecycle/config/v1alpha1, options/nodelifecyclecontroller.go). */
-const FLAGS = {
-  unhealthyZoneThreshold: 0.55,
-  largeClusterSizeThreshold: 50,
-  nodeEvictionRate: 0.1,
-  secondaryNodeEvictionRate: 0.01,
-};
-const NEW_ZONE: Zone = { state: 'Normal', rate: FLAGS.nodeEvictionRate, next: 0 };
+function limitsOf({ flags }: Job<Memory>) {
+  return {
+    unhealthyZoneThreshold: flags['unhealthy-zone-threshold'],
+    largeClusterSizeThreshold: flags['large-cluster-size-threshold'],
+    nodeEvictionRate: flags['node-eviction-rate'],
+    secondaryNodeEvictionRate: flags['secondary-node-eviction-rate'],
+  };
+}
+type Limits = ReturnType<typeof limitsOf>;
+
+/** Before a node's name in a key: its turn to lose its pods comes between two rounds. */
+const TURN = 'NoExecute:';
 
 /** Conditions by what they say when something is wrong, and the taint that tells it. */
 const TAINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -272,10 +285,9 @@ function* check(job: Job<Memory>, seen: Node, { beat, at }: Health): Sync<Node |
     node = (yield* retaint(job, node, 'NoExecute')) ?? node;
   }
   const ready = readyOf(node)?.status;
-  // --node-startup-grace-period, --node-monitor-grace-period
-  const seconds = ready === undefined ? 60 : isSince(job.release, 32) ? 50 : 40;
-  if (ready !== 'Unknown' && job.now > at + seconds * SECOND) {
-    job.note('nodeSilent', { node: name, seconds }, beat);
+  const grace = job.flags[`node-${ready === undefined ? 'startup' : 'monitor'}-grace-period`];
+  if (ready !== 'Unknown' && job.now > at + grace) {
+    job.note('nodeSilent', { node: name, seconds: grace / SECOND }, beat);
     const { error, body } = yield* ask(updating('nodes', silent(job, node), 'status'));
     if (error !== '') return null;
     node = body as Node;
@@ -326,7 +338,7 @@ function zoneOf({ metadata: { labels = {} } }: Node): string {
 }
 
 /** ComputeZoneState. */
-export function zoneState(ready: number, notReady: number, flags = FLAGS): ZoneState {
+export function zoneState(ready: number, notReady: number, flags: Limits): ZoneState {
   if (ready === 0 && notReady > 0) return 'FullDisruption';
   const isMany = notReady > 2 && notReady / (ready + notReady) >= flags.unhealthyZoneThreshold;
   return isMany ? 'PartialDisruption' : 'Normal';
@@ -337,7 +349,7 @@ export function evictionRate(
   state: ZoneState,
   size: number,
   isAllDown: boolean,
-  flags = FLAGS,
+  flags: Limits,
 ): number {
   if (isAllDown) return 0;
   if (state !== 'PartialDisruption') return flags.nodeEvictionRate;
@@ -356,17 +368,22 @@ function counts({ metadata }: Node): boolean {
 /** How each zone is, and whose turn it is there to lose its pods (handleDisruption, doNoExecuteTaintingPass). */
 function* judgeZones(job: Job<Memory>, nodes: readonly Node[]): Sync<SortedMap<Zone>> {
   const { now } = job;
+  const period = job.flags['node-monitor-period'];
   const isAllDown = nodes.some(counts) && !nodes.filter(counts).some(isReady);
   let zones = SortedMap.of<Zone>();
   for (const name of new Set(nodes.map(zoneOf))) {
     const members = nodes.filter((node) => zoneOf(node) === name);
     let zone = judged(job, name, members.filter(counts), isAllDown);
-    const first = members.find(
+    const waiting = members.filter(
       (node) => !isReady(node) && evictingTaints(node).length > ownTaints(node, 'NoExecute').length,
     );
-    if (first !== undefined && zone.rate > 0 && zone.next <= now) {
-      zone = { ...zone, next: now + SECOND / zone.rate };
-      yield* retaint(job, first, 'NoExecute', evictingTaints);
+    for (const node of zone.rate > 0 ? waiting : []) {
+      const [wait, interval] = [Math.max(0, zone.next - now), intervalOf(zone.rate)];
+      // Rounds alone keep up with a slow rate.
+      if (wait > 0 && (wait >= period || interval >= 2 * period)) break;
+      zone = { ...zone, next: now + wait + interval };
+      if (wait > 0) job.queue(TURN + keyOf(node), wait);
+      else yield* retaint(job, node, 'NoExecute', evictingTaints);
     }
     zones = zones.with(name, zone);
   }
@@ -374,13 +391,23 @@ function* judgeZones(job: Job<Memory>, nodes: readonly Node[]): Sync<SortedMap<Z
   return zones;
 }
 
+function* takeTurn(job: Job<Memory>): Sync {
+  const node = known(job.caches, 'nodes', job.key.slice(TURN.length));
+  if (node !== null) yield* retaint(job, node, 'NoExecute', evictingTaints);
+}
+
 function judged(job: Job<Memory>, zone: string, nodes: readonly Node[], isAllDown: boolean): Zone {
-  const before = job.memory.zones.get(zone) ?? NEW_ZONE;
+  const limits = limitsOf(job);
+  const before = job.memory.zones.get(zone) ?? {
+    state: 'Normal',
+    rate: limits.nodeEvictionRate,
+    next: 0,
+  };
   const ready = nodes.filter(isReady).length;
-  const state = zoneState(ready, nodes.length - ready);
-  const rate = evictionRate(state, nodes.length, isAllDown);
+  const state = zoneState(ready, nodes.length - ready, limits);
+  const rate = evictionRate(state, nodes.length, isAllDown, limits);
   if (state !== before.state || rate !== before.rate) job.note('zoneState', { zone, state, rate });
   // Who had to wait at the old rate waits a whole turn at the new one (SwapLimiter).
   const waits = rate > 0 && rate !== before.rate && (before.rate === 0 || before.next > job.now);
-  return { state, rate, next: waits ? job.now + SECOND / rate : before.next };
+  return { state, rate, next: waits ? job.now + intervalOf(rate) : before.next };
 }

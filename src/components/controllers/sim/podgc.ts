@@ -11,8 +11,6 @@ import { ask, controller, type Desk, type Job, ROUND, type Sync, together } from
 /** gc_controller.go, gcCheckPeriod and quarantineTime. In microseconds. */
 const PERIOD = 20_000_000;
 const QUARANTINE = 40_000_000;
-/** --terminated-pod-gc-threshold. */
-const THRESHOLD = 12_500;
 
 /** Removes pods that no kubelet will ever remove (pkg/controller/podgc). */
 export const podGarbageCollector = controller<Missed>({
@@ -59,7 +57,11 @@ export function surplus(pods: readonly Pod[], threshold: number): Pod[] {
 
 function* sync(job: Job<Missed>): Sync {
   const pods = allKnown(job.caches, 'pods');
-  yield* together(surplus(pods, THRESHOLD).map((pod) => remove(job, pod, 'too many have ended')));
+  yield* together(
+    surplus(pods, job.flags['terminated-pod-gc-threshold']).map((pod) =>
+      remove(job, pod, 'too many have ended'),
+    ),
+  );
   yield* removeOrphans(
     job,
     pods.filter((pod) => isOrphan(job, pod)),

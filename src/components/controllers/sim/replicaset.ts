@@ -37,7 +37,7 @@ import { ask, controller, type Desk, fail, type Job, must, type Sync, together }
 /** Keeps as many pods as a ReplicaSet wants (pkg/controller/replicaset). */
 export const replicaSetController = controller<Expectations>({
   name: 'replicaset-controller',
-  workers: 5,
+  workers: 'concurrent-replicaset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: SortedMap.of(),
   hears: { replicasets: hearSet, pods: hearPod },

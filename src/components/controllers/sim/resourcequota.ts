@@ -22,7 +22,7 @@ import { ask, controller, type Desk, type Job, must, type Sync } from './syncing
  */
 export const resourceQuotaController = controller<null>({
   name: 'resourcequota-controller',
-  workers: 5,
+  workers: 'concurrent-resource-quota-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
   hears: {

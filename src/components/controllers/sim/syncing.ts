@@ -26,6 +26,7 @@ import {
 import { note, type Turn, wake } from '../../../kube/daemon';
 import type { Surroundings } from '../../../kube/release';
 import type { KubeObject, ObjectReference, Status } from '../../../kube/types';
+import type { ManagerFlags, NumberFlag } from '../flags';
 import type {
   Caches,
   ControllerState,
@@ -50,14 +51,14 @@ export interface Controller<M = unknown> {
   /** In its events, if it has another name there. */
   readonly signs?: string;
   /** It looks at everything when it begins, and again so long after each look: that key is `ROUND`. */
-  readonly period?: Micros;
-  /** How many keys it syncs at a time (`--concurrent-…-syncs`). */
-  readonly workers: number;
+  readonly period?: Micros | NumberFlag;
+  /** How many keys it syncs at a time, or the flag that says so. */
+  readonly workers: number | NumberFlag;
   /** After so many failures in a row it lets go of a key until something changes. */
   readonly retries: number;
   readonly limiter?: Limiter;
-  /** Of its client, if it has another one. */
-  readonly rate?: Rate;
+  /** Its client may ask so many times as much as --kube-api-qps and --kube-api-burst say. */
+  readonly haste?: { readonly qps: number; readonly burst: number };
   /** What it begins with. */
   readonly memory: M;
   /** What it does about a change, by the names of the caches that it follows. */
@@ -81,6 +82,8 @@ export function controller<M>(given: Controller<M>): Controller {
 
 /** What a controller can do when it hears of a change. */
 export interface Desk<M = unknown> extends Surroundings {
+  /** By their real names: `flags['node-monitor-period']`. */
+  readonly flags: ManagerFlags;
   readonly now: Micros;
   /** What is happening now: to be remembered as the cause of a later decision, and for nothing else. */
   readonly event: EventId;
@@ -168,8 +171,22 @@ export const IDLE: Worker = { stage: 'idle', syncing: null };
 
 /** Between taking a key and the first request: an assumption, so that it can be seen. In microseconds. */
 const THINKING = 200;
-/** A controller's client (--kube-api-qps 20, --kube-api-burst 30). */
-const CLIENT_RATE: Rate = { burst: 30, every: 50_000 };
+
+/** Of a controller's client; null = no limit. 0 means client-go's own defaults (rest/config.go). */
+function rateOf({ haste = { qps: 1, burst: 1 } }: Controller, flags: ManagerFlags): Rate | null {
+  const qps = flags['kube-api-qps'] * haste.qps || 5;
+  const burst = flags['kube-api-burst'] * haste.burst || 10;
+  return qps < 0 ? null : { burst, every: intervalOf(qps) };
+}
+
+/** Between two of so many in a second; beyond 11 days it is all the same to a run. */
+export function intervalOf(rate: number): Micros {
+  return Math.min(Math.round(1_000_000 / rate), 1e12);
+}
+
+export function amountOf({ state }: ManagerTurn, said: number | NumberFlag): number {
+  return typeof said === 'number' ? said : state.flags[said];
+}
 
 /** A timer or a request of one of the controllers. */
 export interface ControllerBody extends Body {
@@ -228,7 +245,13 @@ export function occupy(turn: ManagerTurn, { name }: Controller): void {
     setState(turn, name, { queue: rest, syncs: number, because: because.without(key) });
     setWorker(turn, name, worker, 'TAKEN', syncing);
     const body: SyncBody = { type: 'SYNC', controller: name, worker, number };
-    wake(turn, `sync/${name}/${worker}`, THINKING, body, because.get(key));
+    wake(
+      turn,
+      `sync/${name}/${worker}`,
+      turn.state.syncTime[name] ?? THINKING,
+      body,
+      because.get(key),
+    );
   }
 }
 
@@ -291,7 +314,7 @@ function settle(turn: ManagerTurn, run: Run): void {
   const isTriedAgain = error !== '' && !isFinal && requeues(queue, key) < controller.retries;
   if (isTriedAgain) setQueue(turn, name, key, done(addRateLimited(queue, key, turn.now), key));
   else setState(turn, name, { queue: done(forget(queue, key), key) });
-  if (key === ROUND && period !== undefined) enqueue(turn, name, key, period);
+  if (key === ROUND && period !== undefined) enqueue(turn, name, key, amountOf(turn, period));
   setWorker(turn, name, worker, 'DONE', null);
   note(turn, 'synced', {
     controller: name,
@@ -409,10 +432,14 @@ class Run implements Job {
 
   private send(wished: Ask): void {
     const { turn, worker, asked } = this;
-    const { name, account = name, rate = CLIENT_RATE } = this.controller;
-    const request = { ...wished, credentials: { account } };
+    const { name, account = name } = this.controller;
+    const rate = rateOf(this.controller, this.flags);
+    const request = this.flags['use-service-account-credentials']
+      ? { ...wished, credentials: { account } }
+      : wished;
     const { number } = this.syncing;
-    const [wait, throttle] = reserve(stateOf(turn, name).throttle, rate, turn.now);
+    const [wait, throttle] =
+      rate === null ? [0, 0] : reserve(stateOf(turn, name).throttle, rate, turn.now);
     setState(turn, name, { throttle });
     const what: SyncPurpose = { type: 'SYNC', controller: name, worker, number, asked };
     if (wait > 0) callAfter(turn, wait, request, what);
@@ -430,6 +457,9 @@ class Run implements Job {
   }
   get release(): Surroundings['release'] {
     return this.turn.state.release;
+  }
+  get flags(): ManagerFlags {
+    return this.turn.state.flags;
   }
   get caches(): Caches {
     return this.known.caches;

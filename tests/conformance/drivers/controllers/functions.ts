@@ -60,7 +60,7 @@ import {
   shortest,
 } from '../../../../src/components/controllers/sim/tainteviction';
 import { SortedMap } from '../../../../src/kernel/sortedMap';
-import { areValid, claim } from '../../../../src/kube/client/leaderElection';
+import { claim, faultOfTimes } from '../../../../src/kube/client/leaderElection';
 import {
   add,
   done,
@@ -319,7 +319,7 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
     return { acquired: written !== null, holder, transitions };
   },
   validateConfig: ({ leaseDuration, renewDeadline, retryPeriod }) =>
-    areValid({ duration: leaseDuration, renewDeadline, retryPeriod }),
+    faultOfTimes({ duration: leaseDuration, renewDeadline, retryPeriod }) === '',
 
   resolveFenceposts: ({ maxSurge, maxUnavailable, desired }) => {
     const found = fenceposts(plain({ maxSurge, maxUnavailable }), desired);

@@ -56,7 +56,7 @@ import {
 export const daemonSetController = controller<Memory>({
   name: 'daemonset-controller',
   account: 'daemon-set-controller',
-  workers: 2,
+  workers: 'concurrent-daemonset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: { expected: SortedMap.of(), failures: SortedMap.of() },
   hears: { daemonsets: hearSet, controllerrevisions: hearOwned, pods: hearPod, nodes: hearNode },

@@ -61,7 +61,7 @@ import {
 /** Leads a Deployment from one version to the next by the sizes of its ReplicaSets (pkg/controller/deployment). */
 export const deploymentController = controller<null>({
   name: 'deployment-controller',
-  workers: 5,
+  workers: 'concurrent-deployment-syncs',
   retries: 15,
   memory: null,
   hears: { deployments: hearDeployment, replicasets: hearSet, pods: hearPod },

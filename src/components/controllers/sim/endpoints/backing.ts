@@ -21,7 +21,7 @@ export interface Records<W> {
 }
 
 interface Publisher<W>
-  extends Omit<Controller<Records<W>>, 'workers' | 'retries' | 'memory' | 'sync'> {
+  extends Omit<Controller<Records<W>>, 'retries' | 'memory' | 'sync'> {
   publish(job: Job<Records<W>>, service: Service, pods: readonly Pod[]): Sync;
   /** When the Service has gone; absent = that is left to the garbage collector. */
   withdraw?(key: string): Sync;
@@ -31,7 +31,6 @@ interface Publisher<W>
 export function publisher<W>({ publish, withdraw, hears, ...own }: Publisher<W>): Controller {
   return controller<Records<W>>({
     ...own,
-    workers: 5,
     retries: 15,
     memory: { triggers: SortedMap.of(), written: SortedMap.of() },
     hears: { services: hearService, pods: hearPod, ...hears },

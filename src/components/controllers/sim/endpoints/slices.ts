@@ -48,6 +48,7 @@ const MANAGER = 'endpointslice-controller.k8s.io';
 /** Lists the pods of each Service in slices, and writes as few of them as it can (k8s.io/endpointslice). */
 export const endpointSliceController = publisher<Generations>({
   name: 'endpointslice-controller',
+  workers: 'concurrent-service-endpoint-syncs',
   signs: 'endpoint-slice-controller',
   // Each write goes to every node, so it is slower to try again than others (defaultSyncBackOff).
   limiter: {

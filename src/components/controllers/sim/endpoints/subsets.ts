@@ -29,6 +29,7 @@ const SIGNATURE = 'endpoint-controller';
 /** Keeps one Endpoints object for each Service, under its name (pkg/controller/endpoint). */
 export const endpointsController = publisher<string>({
   name: 'endpoints-controller',
+  workers: 'concurrent-endpoint-syncs',
   account: SIGNATURE,
   signs: SIGNATURE,
   hears: {
