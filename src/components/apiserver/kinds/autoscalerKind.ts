@@ -1,3 +1,4 @@
+import { type Autoscaler, type Metric, type Reference, type Rules, SOURCES, type Source, type SourceName, sourceOf } from '../../../kube/autoscalers';
 import { nanosOf } from '../../../kube/quantity';
 import type { KubeObject } from '../../../kube/types';
 import {
@@ -16,52 +17,6 @@ import { dnsLabel, needed, pathSegment } from './metadataRules';
 import { completed, filled } from './podDefaults';
 
 /** pkg/apis/autoscaling, v2/defaults.go and validation. */
-
-interface Autoscaler extends KubeObject {
-  readonly spec: {
-    readonly scaleTargetRef: Reference;
-    readonly minReplicas: number;
-    readonly maxReplicas: number;
-    readonly metrics: readonly Metric[];
-    readonly behavior?: { readonly scaleUp: Rules; readonly scaleDown: Rules };
-  };
-  readonly status: {
-    readonly currentReplicas?: number;
-    readonly desiredReplicas?: number;
-    readonly currentMetrics?: readonly Metric[] | null;
-  };
-}
-interface Reference {
-  readonly apiVersion?: string;
-  readonly kind: string;
-  readonly name: string;
-}
-const SOURCES = ['object', 'external', 'pods', 'resource', 'containerResource'] as const;
-type SourceName = (typeof SOURCES)[number];
-type Metric = { readonly type: string } & Readonly<Partial<Record<SourceName, Source>>>;
-interface Source {
-  readonly name?: string;
-  readonly container?: string;
-  readonly metric?: { readonly name: string };
-  readonly describedObject?: Reference;
-  readonly target: Amount;
-  readonly current?: Amount;
-}
-interface Amount {
-  readonly type?: string;
-  readonly value?: string;
-  readonly averageValue?: string;
-  readonly averageUtilization?: number;
-}
-interface Rules {
-  readonly stabilizationWindowSeconds?: number;
-  readonly selectPolicy: string;
-  readonly policies: readonly {
-    readonly type: string;
-    readonly value: number;
-    readonly periodSeconds: number;
-  }[];
-}
 
 /** DefaultCPUUtilization. */
 const SHARE = 80;
@@ -183,14 +138,15 @@ export const firstAutoscalerKind: Kind = {
   },
   shown: (object) => {
     const { metrics, behavior, ...spec } = (object as Autoscaler).spec;
-    const { currentReplicas = 0, desiredReplicas = 0 } =
+    const { currentReplicas = 0, desiredReplicas = 0, lastScaleTime, currentMetrics } =
       (object as Partial<Autoscaler>).status ?? {};
     const share = metrics.map(shareIn).find(Boolean);
+    const used = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.current?.averageUtilization;
     return {
       ...object,
       apiVersion: 'autoscaling/v1',
       spec: { ...spec, ...(share && { targetCPUUtilizationPercentage: share }) },
-      status: { currentReplicas, desiredReplicas },
+      status: { ...(lastScaleTime && { lastScaleTime }), currentReplicas, desiredReplicas, ...(used !== undefined && { currentCPUUtilizationPercentage: used }) },
     };
   },
 };
@@ -208,9 +164,6 @@ function referenceCauses({ kind, name }: Reference, field: string): Causes {
 
 const TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 
-function sourceOf({ type }: Metric): SourceName | undefined {
-  return SOURCES.find((name) => name.replace(/^./, (first) => first.toUpperCase()) === type);
-}
 
 function metricCauses(metric: Metric, field: string): Causes {
   const given = SOURCES.filter((name) => name in metric);
