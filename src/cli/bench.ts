@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { benchCap } from './bench/cap';
 import { benchChecker } from './bench/checker';
 import { benchEtcd } from './bench/etcd';
-import { benchCluster } from './bench/kubernetes';
+import { benchCluster, benchRollout } from './bench/kubernetes';
 import { benchLink } from './bench/link';
 import type { Figures } from './bench/measure';
 import { benchRaft, machineSpeed } from './bench/raft';
@@ -29,6 +29,7 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
     ...(await (await import('./bench/branches')).benchBranches()),
   }),
   cluster: benchCluster,
+  rollout: ({ names: [nodes = 200, pods = 2_000] }) => benchRollout(Number(nodes), Number(pods)),
   apiserver: async () => (await import('./bench/apiserver')).benchApiServer(),
   scheduler: async () => (await import('./bench/scheduler')).benchScheduler(),
   cap: benchCap,

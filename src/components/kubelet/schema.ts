@@ -105,7 +105,7 @@ const node = v.strictObject({
 /** Machines: how many (`node-a`, `node-b`, …), or what each is like. */
 export const nodes = v.pipe(
   v.union(
-    [integer(0, 500), v.pipe(v.array(node), v.maxLength(500, 'at most 500 nodes are possible'))],
+    [integer(0, 1_000), v.pipe(v.array(node), v.maxLength(1_000, 'at most 1000 nodes are possible'))],
     'write how many nodes there are, or what each is like: [{ name: node-a, cpu: 4 }]',
   ),
   v.transform((value) =>
