@@ -313,17 +313,6 @@ const GAPS: readonly Gap[] = [
       `없는 이미지라면 :broken 태그를 쓰거나 시나리오에 cluster.images: {"${image}": {missing: true}}를 적으세요(있다면 false)`,
     ],
   },
-  {
-    at: /^Pod\.spec\.activeDeadlineSeconds$/,
-    en: (seconds) => [
-      'activeDeadlineSeconds is not modelled yet, so the pod runs on',
-      `a real kubelet ends it after ${seconds} s`,
-    ],
-    ko: (seconds) => [
-      'activeDeadlineSeconds는 아직 모델에 없어서 파드가 계속 돌아요',
-      `실제 kubelet은 ${seconds}초 뒤에 끝내요`,
-    ],
-  },
 ];
 
 /** The images of everybody's examples, with a tag that looks like one of theirs: a warning would be noise. */

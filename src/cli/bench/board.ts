@@ -14,7 +14,7 @@ const CHANGES = 20;
  * Targets for a frame: 8 ms where 1 % of the pods change, 33 ms where every node and
  * pod is another one.
  *
- * A scenario has at most 500 nodes, so the board stands alone here (`scripts/boardBench`), without the frames of a run.
+ * A scenario has at most 1,000 nodes, so the board stands alone here (`scripts/boardBench`), without the frames of a run.
  */
 export function benchBoard({ names }: { readonly names: readonly string[] }): Promise<Figures> {
   return withStand(

@@ -3,9 +3,9 @@ import { step } from '../../kernel/step';
 import type { SimEvent } from '../../kernel/types';
 import type { ApiWatch } from '../../kube/api';
 import type { Deployment } from '../../kube/types';
-import { compile } from '../../scenario/compile';
 import { boundsUpTo } from '../../player/bounds';
 import { historyOf } from '../../player/history';
+import { compile } from '../../scenario/compile';
 import { readDocument } from '../../scenario/read';
 import { cpuSeconds, type Figures, quantile, rounded } from './measure';
 import { machineSpeed } from './raft';
@@ -65,9 +65,10 @@ async function once(nodes: number) {
 export async function benchRollout(nodes: number, pods: number): Promise<Figures> {
   const isOut = (image: string) => (event: SimEvent) =>
     event.body.type === 'ApiWatch' &&
-    (event.body as ApiWatch).events.some(({ object }) => {
+    (event.body as ApiWatch).events.some(({ type, object }) => {
       const { kind, metadata, spec, status } = object as Deployment;
       return (
+        type === 'MODIFIED' &&
         kind === 'Deployment' &&
         spec.template.spec.containers[0]?.image === image &&
         status.observedGeneration === metadata.generation &&

@@ -75,8 +75,16 @@ export function viewKubelet(id: string, state: KubeletState, at: number): Kubele
       ),
       cpu: cpuOf(pod),
       answer: pod.answer ?? null,
+      ...((pod.fault || pod.containers.some(({ healthy, end }) => healthy && !end)) && {
+        isAfflicted: true as const,
+      }),
     })),
     images: [...machine.images.keys()],
+    ...(machine.taken && {
+      filled: Object.entries(machine.taken)
+        .filter(([, bytes]) => bytes > 0)
+        .map(([what]) => (what === 'memory' ? what : 'disk')),
+    }),
   };
   views.set(state, { at, view });
   return view;

@@ -10,6 +10,7 @@ import { viewKubelet } from './observe';
 import { newMachine } from './sim/containerd';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
+import { NO_PRESSURE } from './sim/pressure';
 import { cpuUse, memoryUse, sumOf } from './sim/usage';
 import { type KubeletSpec, type KubeletState, type PodWorker, ZONE } from './types';
 
@@ -105,6 +106,7 @@ function stateOf(
     machine: newMachine(spec),
     startedAt: 0,
     node: NEW_NODE,
+    pressure: NO_PRESSURE,
     workers: SortedMap.of(),
     fetched: {},
     backoffs: SortedMap.of(),

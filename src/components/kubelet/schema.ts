@@ -1,10 +1,10 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { milliValueOf, nanosOf, unitsOf } from '../../kube/quantity';
+import { canonicalQuantity, milliValueOf, nanosOf, unitsOf } from '../../kube/quantity';
 import type { LinkSpec } from '../network/types';
 import { duration, integer, latency, name, span } from '../values';
 import { tableName, USUAL_BYTES } from './sim/registry';
-import { type ImageSpec, type KubeletSpec, ZONE } from './types';
+import { type ImageSpec, type KubeletSpec, type Threshold, ZONE } from './types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
 const quantity = v.pipe(
@@ -25,6 +25,8 @@ const image = v.pipe(
       v.union([v.literal('never'), duration], 'write a duration such as 5s, or never'),
       '0s',
     ),
+    /** So long after its start it answers no more. */
+    hangs: v.optional(duration),
     /** It ends by itself, with this exit code … */
     exits: v.optional(v.nullable(integer(0, 255)), null),
     /** … so long after its start. */
@@ -38,6 +40,8 @@ const image = v.pipe(
         memory: v.optional(quantity, '0'),
         /** Memory, with each second. */
         grows: v.optional(quantity, '0'),
+        /** Disk, with each second. */
+        writes: v.optional(quantity),
       }),
       {},
     ),
@@ -49,10 +53,11 @@ const image = v.pipe(
     ),
   }),
   v.transform(
-    ({ size, missing, ready, exits, after, first, before, uses, asks }): ImageSpec => ({
+    ({ size, missing, ready, hangs, exits, after, first, before, uses, asks }): ImageSpec => ({
       bytes: unitsOf(size),
       missing,
       ready: ready === 'never' ? null : ready,
+      ...(hangs !== undefined && { hangs }),
       exits,
       after,
       ...(first !== undefined && { first }),
@@ -61,6 +66,7 @@ const image = v.pipe(
         milliCpu: milliValueOf(uses.cpu),
         bytes: unitsOf(uses.memory),
         grows: unitsOf(uses.grows),
+        ...(uses.writes !== undefined && { disk: { bytes: 0, grows: unitsOf(uses.writes) } }),
       },
       asks: asks ?? null,
     }),
@@ -70,10 +76,68 @@ const image = v.pipe(
 /** What is known of images, by their references; without a tag a line speaks of all tags. */
 export const images = v.record(v.string(), image);
 
+const SIGNALS = ['memory.available', 'nodefs.available', 'imagefs.available'] as const;
+const signal = v.picklist(SIGNALS, `write one of ${SIGNALS.join(', ')}`);
+const LEVEL_HELP = 'write a quantity such as 100Mi, or a share such as 10%';
+const levels = v.record(
+  signal,
+  v.pipe(
+    v.string(LEVEL_HELP),
+    v.regex(/^(\d\d?(\.\d+)?%|\d+(\.\d+)?([KMGT]i|[kMGT])?)$/, LEVEL_HELP),
+  ),
+);
+
+/** The fields `eviction…` of a KubeletConfiguration, with their defaults (pkg/kubelet/eviction/defaults_linux.go). */
+const eviction = v.pipe(
+  v.strictObject({
+    hard: v.optional(levels, {
+      'memory.available': '100Mi',
+      'nodefs.available': '10%',
+      'imagefs.available': '15%',
+    }),
+    soft: v.optional(levels, {}),
+    softGracePeriod: v.optional(v.record(signal, span), {}),
+    maxPodGracePeriod: v.optional(integer(0, 3_600), 0),
+    pressureTransitionPeriod: v.optional(span, '5m'),
+  }),
+  v.check(
+    ({ soft, softGracePeriod }) => Object.keys(soft).every((one) => one in softGracePeriod),
+    'give every soft threshold its softGracePeriod',
+  ),
+);
+
+function evictionOf(
+  given: InferOutput<typeof eviction>,
+  capacity: KubeletSpec['capacity'],
+): KubeletSpec['eviction'] {
+  const thresholds = (['hard', 'soft'] as const).flatMap((kind) =>
+    SIGNALS.flatMap((one): Threshold | [] => {
+      const level = given[kind][one];
+      if (level === undefined) return [];
+      const resource = one === 'memory.available' ? 'memory' : 'ephemeral-storage';
+      const grace = kind === 'hard' ? 0 : (given.softGracePeriod[one] ?? 0);
+      if (!level.endsWith('%'))
+        return { resource, grace, bytes: unitsOf(level), quantity: canonicalQuantity(level) };
+      // A share is a float32, which is why real messages have such odd numbers.
+      const share = Math.fround(Number.parseFloat(level) / 100);
+      const bytes = Math.floor(unitsOf(capacity[resource]) * share);
+      const quantity = bytes % 1_024 ? `${bytes}` : canonicalQuantity(`${bytes / 1_024}Ki`);
+      return { resource, grace, bytes, quantity };
+    }),
+  );
+  return {
+    thresholds,
+    transition: given.pressureTransitionPeriod,
+    maxPodGrace: given.maxPodGracePeriod,
+  };
+}
+
 const node = v.strictObject({
   name,
   cpu: v.optional(quantity, '4'),
   memory: v.optional(quantity, '8Gi'),
+  disk: v.optional(quantity, '50Gi'),
+  eviction: v.optional(eviction, {}),
   pods: v.optional(
     v.pipe(
       quantity,
@@ -105,7 +169,10 @@ const node = v.strictObject({
 /** Machines: how many (`node-a`, `node-b`, …), or what each is like. */
 export const nodes = v.pipe(
   v.union(
-    [integer(0, 1_000), v.pipe(v.array(node), v.maxLength(1_000, 'at most 1000 nodes are possible'))],
+    [
+      integer(0, 1_000),
+      v.pipe(v.array(node), v.maxLength(1_000, 'at most 1000 nodes are possible')),
+    ],
     'write how many nodes there are, or what each is like: [{ name: node-a, cpu: 4 }]',
   ),
   v.transform((value) =>
@@ -124,9 +191,6 @@ function nameOf(position: number): string {
   return `node-${position < 26 ? String.fromCharCode(97 + position) : position + 1}`;
 }
 
-/** A disk that no lesson fills. */
-const DISK = '50Gi';
-
 export function kubeletsOf(
   raw: InferOutput<typeof nodes>,
   known: InferOutput<typeof images>,
@@ -134,17 +198,19 @@ export function kubeletsOf(
   const images = Object.fromEntries(
     Object.entries(known).map(([name, spec]) => [tableName(name), spec]),
   );
-  return raw.map(
-    ({ name, cpu, memory, pods, resources, labels, zone, taints, images: pulled, later }) => ({
+  return raw.map(({ name, cpu, memory, disk, pods, resources, labels, zone, taints, ...rest }) => {
+    const capacity = { cpu, 'ephemeral-storage': disk, ...resources, memory, pods };
+    return {
       name,
       images,
-      pulled,
-      joinsLater: later,
-      capacity: { cpu, 'ephemeral-storage': DISK, ...resources, memory, pods },
+      pulled: rest.images,
+      joinsLater: rest.later,
+      capacity,
+      eviction: evictionOf(rest.eviction, capacity),
       labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
       taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
-    }),
-  );
+    };
+  });
 }
 
 /** One way between two nodes of a zone, and between those of two zones. */

@@ -31,6 +31,62 @@ export interface KubeletSpec {
   readonly pulled: readonly string[];
   /** Nobody knows of it until it is switched on. */
   readonly joinsLater: boolean;
+  readonly eviction: {
+    readonly thresholds: readonly Threshold[];
+    /** So long a condition outlasts its cause. */
+    readonly transition: Micros;
+    /** Seconds that a pod gets at most when a soft threshold evicts it. */
+    readonly maxPodGrace: number;
+  };
+}
+
+export type Scarce = 'memory' | 'ephemeral-storage';
+
+/** It is met when less than so much is available. */
+export interface Threshold {
+  readonly resource: Scarce;
+  readonly bytes: number;
+  /** The same, as messages print it. */
+  readonly quantity: string;
+  /** So long it has to be met before anybody is evicted; 0 = it is hard. */
+  readonly grace: Micros;
+}
+
+/** What the eviction manager remembers. */
+export interface Pressure {
+  readonly lookedAt: Micros | null;
+  /** For each threshold; null = it is not met. */
+  readonly metSince: readonly (Micros | null)[];
+  /** Those that hold, `DiskPressure`, with when their cause was seen last. */
+  readonly conditions: Readonly<Record<string, Micros>>;
+  /** Whose end it waits for. */
+  readonly evicted: { readonly uids: readonly string[]; readonly at: Micros } | null;
+}
+
+/** Why the kubelet itself ends a pod, which fails by that. */
+export interface Verdict extends Why {
+  /** Seconds, where they may be fewer than the pod's own. */
+  readonly grace?: number;
+  readonly isDisruption?: true;
+}
+
+/** What the programs of a pod can be made to do in mid-run. */
+export const FAULTS = ['startSlowly', 'crash', 'hang', 'leak', 'fillDisk', 'recover'] as const;
+export type Fault = (typeof FAULTS)[number];
+
+export interface AfflictBody {
+  readonly type: 'AFFLICT';
+  /** A name, or a label: `app=web`. */
+  readonly pod: string;
+  readonly namespace: string;
+  readonly to: Fault;
+}
+
+export interface FillBody {
+  readonly type: 'FILL';
+  readonly what: 'disk' | 'memory';
+  /** A quantity, or `all`. */
+  readonly leaves: string;
 }
 
 /** An image, and what its own program does. Times in microseconds. */
@@ -47,6 +103,8 @@ export interface ImageSpec {
   /** `exits` holds for so many starts on a machine, and for those before an instant; all others end with 0. */
   readonly first?: number;
   readonly before?: Micros;
+  /** So long after its start it answers no more. */
+  readonly hangs?: Micros;
   readonly uses: Appetite;
   readonly asks: Asking | null;
 }
@@ -57,6 +115,8 @@ export interface Appetite {
   /** Memory at its start, and how much more with each second. */
   readonly bytes: number;
   readonly grows: number;
+  /** The same of the disk; absent = it writes nothing. */
+  readonly disk?: { readonly bytes: number; readonly grows: number };
 }
 
 /** A program asks the pods of its namespace that have a label, `app=cache`, in turn. */
@@ -103,6 +163,7 @@ export interface KubeletState extends ProcessState {
   readonly machine: Machine;
   readonly startedAt: Micros;
   readonly node: NodeKeeping;
+  readonly pressure: Pressure;
   /** By the pods' uids. */
   readonly workers: SortedMap<PodWorker>;
   /** How long containers and images that fail are left alone, by what fails. */
@@ -152,6 +213,8 @@ export interface Machine {
   readonly lastAddress: number;
   /** Containers made so far. */
   readonly made: number;
+  /** Bytes that something outside of all pods has taken. */
+  readonly taken?: Readonly<Partial<Record<Scarce, number>>>;
   /** Starts by full references, of images whose first ones are special. */
   readonly starts?: Readonly<Record<string, number>>;
 }
@@ -166,6 +229,8 @@ export interface RuntimePod {
   /** In the order in which they were started; of each name the last two are kept. */
   readonly containers: readonly RuntimeContainer[];
   readonly answer?: RoundTrip;
+  /** What its programs do at each further start. */
+  readonly fault?: Fault;
 }
 export interface Sandbox {
   readonly address: string;
@@ -183,6 +248,8 @@ export interface RuntimeContainer {
   readonly restarts: number;
   readonly startedAt: Micros;
   readonly program: Program;
+  /** What it would be without the fault that it has been given. */
+  readonly healthy?: Program;
   readonly cgroup: Cgroup;
   /** When and how it ends, or has ended; null = it runs until somebody stops it. */
   readonly end: ContainerEnd | null;
@@ -205,6 +272,8 @@ export interface Program {
   readonly ends: { readonly after: Micros; readonly exitCode: number } | null;
   /** It answers probes from then on; null = never. */
   readonly answers: Micros | null;
+  /** From then on it takes connections and says nothing. */
+  readonly hangs?: Micros;
   /** How long it takes to end after SIGTERM; null = it does not hear it. */
   readonly stops: Micros | null;
   /** Ports on which it listens; none = on whichever it is asked. */
@@ -254,6 +323,7 @@ export interface PodWorker {
   readonly sentVersion: number;
   /** The API server was told that nothing is left of it. */
   readonly isDeleted: boolean;
+  readonly verdict?: Verdict;
 }
 export interface Why {
   /** `CrashLoopBackOff`, `ErrImagePull`. */
@@ -311,6 +381,7 @@ export interface KubeletView {
   readonly pods: readonly NodePodView[];
   /** Full references of the images on its disk. */
   readonly images: readonly string[];
+  readonly filled?: readonly FillBody['what'][];
 }
 export interface NodePodView {
   /** As the object's own view: `pod/default/web-1`. */
@@ -321,6 +392,7 @@ export interface NodePodView {
   readonly address: string;
   readonly cpu: CpuUse;
   readonly answer: RoundTrip | null;
+  readonly isAfflicted?: true;
   readonly containers: readonly {
     readonly name: string;
     readonly isRunning: boolean;

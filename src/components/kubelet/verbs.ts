@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import type { Node } from '../../kube/types';
 import { name } from '../values';
 import { type Offer, verb } from '../verb';
-import { type KubeletView, ZONE } from './types';
+import { FAULTS, type KubeletView, ZONE } from './types';
 
-/** What happens to machines together because they stand in one building. */
+/** What happens to machines, and to the programs on them. */
 
 interface Switched {
   readonly zone: string;
@@ -43,4 +43,91 @@ const power = verb('power', {
   },
 });
 
-export const kubeletVerbs = [power] as const;
+export const faultTexts = {
+  en: {
+    startSlowly: 'restart slowly',
+    crash: 'crash',
+    hang: 'stop answering',
+    leak: 'leak memory',
+    fillDisk: 'fill the disk',
+    recover: 'recover',
+  },
+  ko: {
+    startSlowly: '느린 재시작',
+    crash: '비정상 종료',
+    hang: '응답 멈춤',
+    leak: '메모리 누수',
+    fillDisk: '디스크 채우기',
+    recover: '회복',
+  },
+};
+
+const POD_HELP = 'write the name of a pod, or a label such as app=web';
+
+const afflict = verb('afflict', {
+  on: 'kubernetes',
+  about:
+    'Makes the programs of a pod, or of all that have a label now, `startSlowly`, `crash`, `hang`, `leak`, `fillDisk` or `recover`.',
+  example: { pod: 'app=web', to: 'crash' },
+  fields: {
+    pod: v.pipe(v.string(POD_HELP), v.regex(/^([a-z0-9.-]+|[\w./-]+=[\w.-]+)$/, POD_HELP)),
+    namespace: v.optional(v.string('write the name of a namespace'), 'default'),
+    to: v.picklist(FAULTS, `write one of ${FAULTS.join(', ')}`),
+  },
+  direct: ({ pod, namespace, to }, around) => {
+    const body = { type: 'AFFLICT', pod, namespace, to };
+    const { spec } = JSON.parse(around.stored(`/registry/pods/${namespace}/${pod}`) ?? '{}');
+    return around
+      .entities(/^kubelet\//)
+      .filter((id) => pod.includes('=') || id === `kubelet/${spec?.nodeName}`)
+      .map((id) => ({ to: id, body }));
+  },
+  words: {
+    en: ({ pod, to }) => `make ${pod} ${faultTexts.en[to]}`,
+    ko: ({ pod, to }) => `${pod} ${faultTexts.ko[to]}`,
+  },
+});
+
+export const fillTexts = {
+  en: {
+    fill: { disk: 'fill the disk', memory: 'fill the memory' },
+    free: { disk: 'free the disk', memory: 'free the memory' },
+  },
+  ko: {
+    fill: { disk: '디스크 채우기', memory: '메모리 채우기' },
+    free: { disk: '디스크 비우기', memory: '메모리 비우기' },
+  },
+};
+
+const LEAVES_HELP = 'write a quantity such as 50Mi, or all';
+
+const fill = verb('fill', {
+  on: 'kubernetes',
+  about:
+    'Something outside of all pods takes the `disk` or `memory` of a node and `leaves` so much; `leaves: all` gives it back.',
+  example: { target: 'node-a', what: 'disk' },
+  fields: {
+    target: name,
+    what: v.picklist(['disk', 'memory'], 'write disk or memory'),
+    leaves: v.optional(
+      v.pipe(v.string(LEAVES_HELP), v.regex(/^(all|\d+(\.\d+)?([KMGT]i|[kMGT])?)$/, LEAVES_HELP)),
+      '50Mi',
+    ),
+  },
+  refuses: ({ target }, _lab, kube) =>
+    kube === null || kube.kubelets.some((one) => one.name === target)
+      ? null
+      : { field: 'target', message: `${target} is no node`, remedy: 'name one of cluster.nodes' },
+  direct: ({ target, what, leaves }, around) => {
+    const body = { type: 'FILL', what, leaves };
+    return around.processes(target).map((to) => ({ to, body }));
+  },
+  words: {
+    en: ({ target, what, leaves }) =>
+      `${fillTexts.en[leaves === 'all' ? 'free' : 'fill'][what]} of ${target}`,
+    ko: ({ target, what, leaves }) =>
+      `${target} ${fillTexts.ko[leaves === 'all' ? 'free' : 'fill'][what]}`,
+  },
+});
+
+export const kubeletVerbs = [power, afflict, fill] as const;

@@ -406,3 +406,155 @@ test('an answer takes the way there and back, and none comes from a zone that is
   cluster.act({ do: 'power', zone: 'b', to: 'on' });
   expect(heardIn(6)).toEqual({ a1: 14, b2: 0.6 });
 });
+
+const TROUBLED = {
+  etcd: { members: 1 },
+  nodes: [
+    { name: 'node-a', images: ['old'], eviction: { pressureTransitionPeriod: '15s' } },
+    {
+      name: 'node-b',
+      eviction: {
+        soft: { 'memory.available': '1Gi' },
+        softGracePeriod: { 'memory.available': '10s' },
+        maxPodGracePeriod: 4,
+      },
+    },
+  ],
+  images: {
+    big: { uses: { memory: '1Gi' } },
+    flaky: { exits: 3, first: 2 },
+    early: { exits: 3, before: '7s' },
+  },
+};
+const running = (image: string, more: object = {}) => ({
+  containers: [{ name: 'app', image, ...more }],
+});
+const asking = (memory: string) => running('big', { resources: { requests: { memory } } });
+const afflict = (cluster: Nodes, to: string, pod = 'web') =>
+  cluster.act({ do: 'afflict', pod, namespace: 'default', to });
+const fill = (cluster: Nodes, what: string, leaves: string, target = 'node-a') =>
+  cluster.act({ do: 'fill', target, what, leaves });
+const taintsOf = (cluster: Nodes, i = 0) =>
+  cluster.stored<Node>('/registry/minions/')[i]?.spec.taints?.map(({ key }) => key) ?? [];
+const disruptionOf = (pod?: Pod) =>
+  pod?.status.conditions?.find(({ type }) => type === 'DisruptionTarget');
+
+test('the first starts of an image fail, or the early ones, and nobody looks for pressure', () => {
+  const cluster = new Nodes(TROUBLED);
+  const codes = ['early', 'flaky', 'flaky', 'flaky', 'early'].map((image, i) => {
+    cluster.place({ ...running(image), restartPolicy: 'Never' }, `p${i}`);
+    cluster.for(3);
+    return cluster.container(`p${i}`)?.state.terminated?.exitCode;
+  });
+  expect(codes).toEqual([3, 3, 3, 0, 0]);
+  expect(cluster.kubelet.pressure.lookedAt).toBeNull();
+});
+
+test('memory pressure evicts by request, priority and excess until it is enough, and outlasts its cause', () => {
+  const cluster = new Nodes({
+    ...TROUBLED,
+    nodes: [
+      {
+        name: 'node-a',
+        eviction: { hard: { 'memory.available': '3Gi' }, pressureTransitionPeriod: '15s' },
+      },
+    ],
+  });
+  cluster.create('/apis/scheduling.k8s.io/v1/priorityclasses', {
+    apiVersion: 'scheduling.k8s.io/v1',
+    kind: 'PriorityClass',
+    metadata: { name: 'high' },
+    value: 9,
+  });
+  cluster.place(asking('1Gi'), 'honest');
+  cluster.place({ ...running('big'), priorityClassName: 'high' }, 'high');
+  cluster.place(asking('900Mi'), 'near');
+  cluster.place(asking('100Mi'), 'far');
+  cluster.until(9);
+  fill(cluster, 'memory', '50Mi');
+  cluster.until(21);
+  const evicted = ['far', 'near', 'high', 'honest'].map(
+    (name) => cluster.said(name).find(({ reason }) => reason === 'Evicted')?.at,
+  );
+  expect(evicted).toEqual([10, 11, 12, undefined]);
+  const message =
+    'The node was low on resource: memory. Threshold quantity: 3Gi, available: 50Mi. Container app was using 1Gi, request is 100Mi, has larger consumption of memory. ';
+  expect(cluster.pod('far')?.status).toMatchObject({ phase: 'Failed', reason: 'Evicted', message });
+  expect(disruptionOf(cluster.pod('far'))).toMatchObject({
+    reason: 'TerminationByKubelet',
+    message,
+  });
+  expect(taintsOf(cluster)).toEqual(['node.kubernetes.io/memory-pressure']);
+  cluster.place(nginx);
+  cluster.place(running('nginx', { resources: { requests: { cpu: '1' } } }), 'burstable');
+  cluster.until(41);
+  expect(cluster.pod()?.status.message).toBe(
+    'Pod was rejected: The node had condition: [MemoryPressure]. ',
+  );
+  expect(isReady(cluster.pod('burstable'))).toBe(true);
+  expect(taintsOf(cluster)).toEqual([]);
+});
+
+test('a full disk costs unused images and all pods but critical ones; a soft threshold waits, and gives time', () => {
+  const cluster = new Nodes(TROUBLED);
+  cluster.place(nginx);
+  cluster.place({ ...nginx, priorityClassName: 'system-node-critical' }, 'critical');
+  cluster.place(running('busybox', { command: ['sleep', '999'] }), 'deaf', 'node-b');
+  cluster.until(9);
+  fill(cluster, 'disk', '1Gi');
+  fill(cluster, 'memory', '500Mi', 'node-b');
+  cluster.until(23.5);
+  expect(cluster.pod()?.status.message).toBe(
+    'The node was low on resource: ephemeral-storage. Threshold quantity: 5368709200, available: 1Gi. ',
+  );
+  expect(isReady(cluster.pod('critical'))).toBe(true);
+  expect([...cluster.kubelet.machine.images.keys()]).toEqual(['docker.io/library/nginx:1.27']);
+  expect(taintsOf(cluster)).toEqual(['node.kubernetes.io/disk-pressure']);
+  expect(cluster.pod('deaf')?.status.phase).toBe('Running');
+  cluster.for(1);
+  expect(cluster.pod('deaf')?.status.reason).toBe('Evicted');
+});
+
+test('each fault of a running pod has its own consequence', () => {
+  const cluster = new Nodes(TROUBLED);
+  const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 2, failureThreshold: 1 };
+  const resources = { limits: { memory: '200Mi', 'ephemeral-storage': '1Gi' } };
+  const faults = ['startSlowly', 'crash', 'hang', 'leak', 'fillDisk'];
+  for (const to of faults)
+    cluster.place(running('nginx:1.27', { readinessProbe, resources }), to.toLowerCase());
+  cluster.place(nginx, 'boundless', 'node-b');
+  cluster.until(11);
+  for (const to of faults) afflict(cluster, to, to.toLowerCase());
+  fill(cluster, 'memory', '300Mi', 'node-b');
+  afflict(cluster, 'leak', 'boundless');
+  cluster.until(23);
+  expect(cluster.container('startslowly')).toMatchObject({ ready: false, restartCount: 1 });
+  expect(cluster.container('crash')?.lastState.terminated?.exitCode).toBe(1);
+  expect(cluster.container('hang')).toMatchObject({ ready: false, restartCount: 0 });
+  expect(cluster.said('hang').at(-1)?.message).toContain('context deadline exceeded');
+  for (const name of ['leak', 'boundless'])
+    expect(cluster.container(name)?.lastState.terminated?.reason).toBe('OOMKilled');
+  expect(cluster.pod('filldisk')?.status.message).toBe(
+    'Pod ephemeral local storage usage exceeds the total limit of containers 1Gi. ',
+  );
+  expect(disruptionOf(cluster.pod('filldisk'))).toBeUndefined();
+  const cured = ['startslowly', 'crash', 'hang', 'leak'];
+  for (const name of cured) afflict(cluster, 'recover', name);
+  cluster.for(14);
+  expect(cured.filter((name) => !isReady(cluster.pod(name)))).toEqual([]);
+});
+
+test('a pod fails at its deadline, whether it runs or still waits for its image', () => {
+  const cluster = new Nodes();
+  cluster.place({ ...nginx, activeDeadlineSeconds: 5 });
+  cluster.place({ ...running('nginx:broken'), activeDeadlineSeconds: 5 }, 'waits');
+  cluster.for(4.5);
+  expect(isReady(cluster.pod())).toBe(true);
+  cluster.for(2);
+  for (const name of ['web', 'waits'])
+    expect(cluster.pod(name)?.status).toMatchObject({
+      phase: 'Failed',
+      reason: 'DeadlineExceeded',
+    });
+  expect(cluster.container('waits')?.state.terminated?.reason).toBe('ContainerStatusUnknown');
+});

@@ -6,6 +6,7 @@ import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
 import { useSay } from '../../../ui/i18n';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { Troubles } from '../../kubelet/page/Troubles';
 import type { KubeletView } from '../../kubelet/types';
 import type { ViewObject } from '../../list';
 import { unmodelledOf } from '../../unmodelled';
@@ -52,6 +53,8 @@ export default function ObjectCard({ id }: { id: string }) {
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
       {isPod(object) && <Containers pod={object} words={words} />}
+      {isPod(object) && <Troubles node={object.spec.nodeName ?? ''} pod={id} />}
+      {object?.kind === 'Node' && <Troubles node={object.metadata.name} />}
       {conditions.length > 0 && (
         <section>
           <h3>{words.conditions}</h3>

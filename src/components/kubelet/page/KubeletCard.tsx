@@ -3,6 +3,7 @@ import { printDuration } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import { short } from '../../explanation';
 import type { NodePodView } from '../types';
+import { Troubles } from './Troubles';
 
 /** A node's kubelet, and what really runs on its machine, whatever the API server believes. */
 export default function KubeletCard({ id }: { id: string }) {
@@ -37,6 +38,7 @@ export default function KubeletCard({ id }: { id: string }) {
               ))}
             </ul>
           </section>
+          <Troubles node={name} />
           {images.length > 0 && (
             <section>
               <h3>{words.images}</h3>

@@ -5,6 +5,7 @@ import type { Pod } from '../../../kube/types';
 import type {
   Cgroup,
   ContainerEnd,
+  Fault,
   KubeletSpec,
   Machine,
   Program,
@@ -12,6 +13,7 @@ import type {
   RuntimePod,
 } from '../types';
 import { fullReference, knownImage, USUAL_BYTES } from './registry';
+import { withFault } from './software';
 
 /**
  * containerd and the network of one machine. Containers go on by themselves: each knows when it will end, so whether
@@ -88,22 +90,53 @@ export function withContainer(machine: Machine, uid: string, started: Started): 
     startedAt: now,
     program,
     cgroup,
-    end: ownEnd(started),
+    end: ownEnd(program, cgroup, now),
   };
   // Of those that have ended the newest stays (--maximum-dead-containers-per-container).
   const last = newestOf(pod, name);
   const kept = pod.containers.filter((one) => one.name !== name || one === last);
-  const next = { ...pod, containers: [...kept, container] };
+  const next = {
+    ...pod,
+    containers: [
+      ...kept,
+      pod.fault === undefined ? container : afflicted(container, pod.fault, now),
+    ],
+  };
   return { ...machine, pods: machine.pods.with(uid, next), made: machine.made + 1 };
 }
 
 /** A program ends by itself, unless the kernel has killed it before for more memory than its limit. */
-function ownEnd({ program: { ends, uses }, cgroup, now }: Started): ContainerEnd | null {
+function ownEnd({ ends, uses }: Program, cgroup: Cgroup, now: Micros): ContainerEnd | null {
   const own = ends === null ? null : endOf(now + ends.after, ends.exitCode);
   const left = cgroup.bytes - uses.bytes;
   if (cgroup.bytes === 0 || (left >= 0 && uses.grows === 0)) return own;
   const at = now + (left < 0 ? 0 : Math.ceil((left / uses.grows) * 1_000_000));
   return own !== null && own.at < at ? own : { at, exitCode: KILLED, reason: 'OOMKilled' };
+}
+
+/** One fault takes the place of another. A new start cures a hang, and nothing else. */
+export function afflicting(pod: RuntimePod, fault: Fault, now: Micros): RuntimePod {
+  // Only a new start can be slow.
+  const { fault: _before, ...rest } = fault === 'startSlowly' ? killing(pod, now, null) : pod;
+  const containers = rest.containers.map((one) =>
+    isRunning(one, now) ? afflicted(one, fault, now) : one,
+  );
+  return { ...rest, containers, ...(fault !== 'hang' && fault !== 'recover' && { fault }) };
+}
+
+function afflicted(container: RuntimeContainer, fault: Fault, now: Micros): RuntimeContainer {
+  const { healthy = container.program, ...rest } = container;
+  const { cgroup, startedAt } = container;
+  // Whoever has been asked to end does so as planned.
+  if (container.end?.at !== ownEnd(container.program, cgroup, startedAt)?.at) return container;
+  const program = withFault(healthy, fault, now - startedAt);
+  const end = ownEnd(program, cgroup, startedAt);
+  return {
+    ...rest,
+    program,
+    end: end && { ...end, at: Math.max(end.at, now) },
+    ...(program !== healthy && { healthy }),
+  };
 }
 
 function digits(stream: string, n: number): string {
@@ -146,8 +179,13 @@ export function stopping(
 }
 
 /** SIGKILL, now. */
-export function killing(pod: RuntimePod, now: Micros, only: string | null): RuntimePod {
-  const end = endOf(now, KILLED);
+export function killing(
+  pod: RuntimePod,
+  now: Micros,
+  only: string | null,
+  reason = 'Error',
+): RuntimePod {
+  const end = { at: now, exitCode: KILLED, reason };
   const containers = pod.containers.map((one) =>
     isRunning(one, now) && (only === null || one.name === only) ? { ...one, end } : one,
   );

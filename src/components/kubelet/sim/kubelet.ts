@@ -4,19 +4,36 @@ import { closeConnection, reconnected } from '../../../kube/client/apiClient';
 import { type Change, cachedOne, follow, listen } from '../../../kube/client/informer';
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { note, processOf } from '../../../kube/daemon';
+import { unitsOf } from '../../../kube/quantity';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
-import type { KillContainerBody, KubeletState, PodWorker } from '../types';
+import type { AfflictBody, FillBody, KillContainerBody, KubeletState, PodWorker } from '../types';
 import { hearFetched } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
-import { booted, killing } from './containerd';
+import { afflicting, booted, killing } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
-import { changeWorker, say, setMachine, setRuntime, workerOf } from './kubeletTurn';
+import { changeWorker, runtimeOf, say, setMachine, setRuntime, workerOf } from './kubeletTurn';
 import { refusalOf } from './nodeAdmission';
 import { hearNode, NEW_NODE, startNode, tendNode, tickNode } from './nodeStatus';
 import { answerCall, beginAsking, hearAsking } from './podTalk';
-import { closePod, expectChange, newWorker, stateOf, syncPod, tickPod } from './podWorker';
-import { askProbe } from './prober';
+import {
+  closePod,
+  expectChange,
+  isEnding,
+  newWorker,
+  stateOf,
+  syncPod,
+  tickPod,
+} from './podWorker';
+import {
+  available,
+  NO_PRESSURE,
+  oomVictim,
+  refusalUnder,
+  synchronize,
+  tendPressure,
+} from './pressure';
+import { askProbe, tendProbes } from './prober';
 import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
 
 /**
@@ -34,6 +51,7 @@ const living = processOf<KubeletState>({
     connection: reconnected(state.connection),
     recorder: recorder(state.recorder.source),
     node: NEW_NODE,
+    pressure: NO_PRESSURE,
     workers: SortedMap.of(),
     fetched: {},
     backoffs: SortedMap.of(),
@@ -66,6 +84,11 @@ function hear(turn: KubeletTurn): void {
     if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(turn);
   else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
+  else if (body.type === 'POD_DEADLINE') syncPod(turn, (body as unknown as { uid: string }).uid);
+  else if (body.type === 'AFFLICT') afflict(turn, body as AfflictBody);
+  else if (body.type === 'FILL') fill(turn, body as FillBody);
+  else if (body.type === 'PRESSURE') evict(turn);
+  else if (body.type === 'OUT_OF_MEMORY') runOut(turn);
   else if (!tickNode(turn, body.type) && !hearAsking(turn)) hearApi(turn);
 }
 
@@ -79,7 +102,10 @@ function hearApi(turn: KubeletTurn): void {
   const pods = news.changes.filter(({ informer }) => informer === 'pods') as Change<Pod>[];
   if (news.changes.some(({ informer }) => informer === 'nodes')) tendNode(turn);
   for (const change of pods.sort(byAge)) hearPod(turn, change);
-  if (!hadPods && hasSynced(turn, 'pods')) removeOrphans(turn);
+  if (!hadPods && hasSynced(turn, 'pods')) {
+    removeOrphans(turn);
+    tendPressure(turn);
+  }
   // A kubelet takes no pods before it has asked for its node.
   if (hasSynced(turn, 'nodes') && turn.state.connection.informers.pods === undefined) {
     const query = `fieldSelector=spec.nodeName%3D${turn.state.spec.name}`;
@@ -137,7 +163,8 @@ function takePod(turn: KubeletTurn, pod: Pod): void {
   }
   const refusal =
     metadata.deletionTimestamp === undefined
-      ? refusalOf(pod, others, nodeOf(turn), turn.state.release)
+      ? (refusalUnder(turn.state.pressure, pod) ??
+        refusalOf(pod, others, nodeOf(turn), turn.state.release))
       : null;
   if (refusal === null) {
     watchConfigMaps(turn, pod);
@@ -181,4 +208,47 @@ function kill(turn: KubeletTurn, { pod, container }: KillContainerBody): void {
     setRuntime(turn, killing(runtime, turn.now, container ?? null));
     expectChange(turn, runtime.uid);
   }
+}
+
+function afflict(turn: KubeletTurn, { pod, namespace, to }: AfflictBody): void {
+  const [key = '', value] = pod.split('=');
+  for (const worker of turn.state.workers.values()) {
+    const { uid, name, labels, namespace: own } = worker.pod.metadata;
+    const isMeant = value === undefined ? name === pod : labels?.[key] === value;
+    if (!isMeant || own !== namespace || isEnding(worker)) continue;
+    const runtime = runtimeOf(turn, uid) ?? { uid, name, namespace, sandbox: null, containers: [] };
+    setRuntime(turn, afflicting(runtime, to, turn.now));
+    tendProbes(turn, uid);
+    expectChange(turn, uid);
+  }
+  tendPressure(turn);
+}
+
+function fill(turn: KubeletTurn, { what, leaves }: FillBody): void {
+  const { machine } = turn.state;
+  const resource = what === 'disk' ? 'ephemeral-storage' : what;
+  const free = available(turn, resource) + (machine.taken?.[resource] ?? 0);
+  const bytes = leaves === 'all' ? 0 : Math.max(0, free - unitsOf(leaves));
+  setMachine(turn, { ...machine, taken: { ...machine.taken, [resource]: bytes } });
+  tendPressure(turn);
+}
+
+function evict(turn: KubeletTurn): void {
+  for (const [{ metadata }, verdict] of synchronize(turn)) {
+    changeWorker(turn, metadata.uid, { verdict });
+    syncPod(turn, metadata.uid);
+  }
+  tendPressure(turn);
+}
+
+/** The kernel is quicker than the eviction manager: a container dies, and its pod stays. */
+function runOut(turn: KubeletTurn): void {
+  const victim = oomVictim(turn);
+  const runtime = victim && runtimeOf(turn, victim.uid);
+  if (victim && runtime) {
+    setRuntime(turn, killing(runtime, turn.now, victim.name, 'OOMKilled'));
+    expectChange(turn, victim.uid);
+  }
+  // Before it has heard of its pods there is nobody to choose from.
+  if (victim || available(turn, 'memory') >= 0) tendPressure(turn);
 }

@@ -8,6 +8,7 @@ import { isOpenToKubelets } from '../../../kube/labelSelectors';
 import { versionOf } from '../../../kube/release';
 import { microTime, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition } from '../../../kube/types';
+import { isTrue } from '../../apiserver/objects';
 import type { KubeletState, NodeKeeping } from '../types';
 import { type KubeletTurn, say } from './kubeletTurn';
 import { digestOf } from './registry';
@@ -46,7 +47,7 @@ export function startNode(turn: KubeletTurn): void {
 }
 
 /** Events about nodes name them by their names alone. */
-function referenceOf({ state }: KubeletTurn) {
+export function referenceOf({ state }: KubeletTurn) {
   const { name } = state.spec;
   return { kind: 'Node', name, uid: name };
 }
@@ -149,6 +150,16 @@ const HEALTHY = [
   ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status'],
 ] as const;
 
+/** Status, reason and message while the eviction manager says so (pkg/kubelet/nodestatus/setters.go). */
+const PRESSED: Readonly<Record<string, readonly ['True', string, string]>> = {
+  MemoryPressure: [
+    'True',
+    'KubeletHasInsufficientMemory',
+    'kubelet has insufficient memory available',
+  ],
+  DiskPressure: ['True', 'KubeletHasDiskPressure', 'kubelet has disk pressure'],
+};
+
 function announce(turn: KubeletTurn): void {
   for (const [, , reason] of HEALTHY.slice(0, 3))
     tellStatus(turn, reason.replace('Kubelet', 'Node'));
@@ -164,7 +175,8 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
   const { spec, epoch, machine, address, release } = state;
   const heard = timestamp(epoch, now);
   const old = before?.status?.conditions ?? [];
-  const own = HEALTHY.map(([type, status, reason, message]): NodeCondition => {
+  const own = HEALTHY.map(([type, ...well]): NodeCondition => {
+    const [status, reason, message] = (type in state.pressure.conditions && PRESSED[type]) || well;
     const last = old.find((one) => one.type === type);
     const lastTransitionTime = last?.status === status ? last.lastTransitionTime : heard;
     return {
@@ -259,6 +271,9 @@ function reportNode(turn: KubeletTurn): void {
     const message = `Node ${state.spec.name} has been rebooted, boot id: ${own}`;
     say(turn, referenceOf(turn), 'Warning', 'Rebooted', message);
   }
+  for (const { type, status: holds, reason = '' } of status.conditions ?? [])
+    if (type in PRESSED && (holds === 'True') !== isTrue(node.status?.conditions, type))
+      tellStatus(turn, reason.replace('Kubelet', 'Node'));
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready !== undefined && ready.status !== 'True') tellStatus(turn, 'NodeReady');
   // After a change up to half the time more or less (calculateDelay).
@@ -266,7 +281,8 @@ function reportNode(turn: KubeletTurn): void {
   set(turn, { reportedAt: now, reportDelay: isNews ? Math.round(luck * REPORT) : 0 });
   const path = pathOf(NODES, { name: state.spec.name, sub: 'status' });
   const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-  const ask = { method: 'PATCH', path, headers, body: { status } } as const;
+  const gone = node.status?.images && !status.images && { images: null };
+  const ask = { method: 'PATCH', path, headers, body: { status: { ...status, ...gone } } } as const;
   call(turn, ask, { type: 'NODE_REPORTED' });
 }
 

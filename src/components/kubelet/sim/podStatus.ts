@@ -9,7 +9,7 @@ import type {
   Pod,
   PodStatus,
 } from '../../../kube/types';
-import type { RuntimeContainer, RuntimePod, Why } from '../types';
+import type { RuntimeContainer, RuntimePod, Verdict, Why } from '../types';
 import { isRunning, newestOf } from './containerd';
 import { digestOf } from './registry';
 
@@ -80,6 +80,39 @@ export function podStatusOf(given: Findings): PodStatus {
     startTime: before.startTime ?? timestamp(epoch, now),
     ...(initContainers.length > 0 && { initContainerStatuses }),
     containerStatuses,
+  } as PodStatus;
+}
+
+/**
+ * Of a pod that the kubelet has ended itself. Once it is over it says whether that was a disruption, and a container
+ * that was waiting waits no more (status_manager.go, mergePodStatus and TerminatePod).
+ */
+export function failedStatusOf(given: Findings, verdict: Verdict): PodStatus {
+  const { reason, message, isDisruption } = verdict;
+  const before = { ...given.before, phase: 'Failed', reason, message } as const;
+  const status = podStatusOf({ ...given, before });
+  if (!given.isOver) return status;
+  const { conditions = [], containerStatuses = [] } = status;
+  const disruption = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    lastTransitionTime: timestamp(given.epoch, given.now),
+    reason: 'TerminationByKubelet',
+    message,
+    ...observed(given.pod, given.release),
+  };
+  const terminated = {
+    exitCode: 137,
+    reason: 'ContainerStatusUnknown',
+    message: 'The container could not be located when the pod was terminated',
+  };
+  const hasBegun = conditions.some((one) => one.type === 'Initialized' && one.status === 'True');
+  return {
+    ...status,
+    conditions: isDisruption ? [disruption, ...conditions] : conditions,
+    containerStatuses: containerStatuses.map((one) =>
+      hasBegun && one.state.waiting ? { ...one, state: { terminated } } : one,
+    ),
   } as PodStatus;
 }
 
@@ -266,7 +299,9 @@ export function statusPatch(
   own: PodStatus,
   mayRun: boolean,
 ): Partial<PodStatus> | null {
-  const others = (stored.conditions ?? []).filter(({ type }) => !OWN.has(type));
+  const others = (stored.conditions ?? []).filter(
+    ({ type }) => !OWN.has(type) && !own.conditions?.some((one) => one.type === type),
+  );
   const isFinal = own.phase === 'Failed' || own.phase === 'Succeeded';
   const merged: Record<string, unknown> = {
     ...own,
@@ -277,7 +312,8 @@ export function statusPatch(
         return before === undefined ? one : { ...goneFrom(before, one), ...one };
       }),
     ],
-    ...(isFinal && mayRun && { phase: stored.phase, reason: stored.reason }),
+    ...(isFinal &&
+      mayRun && { phase: stored.phase, reason: stored.reason, message: stored.message }),
   };
   const changed = Object.entries(merged).filter(
     ([field, value]) =>

@@ -8,6 +8,7 @@ import { isTrue } from '../../apiserver/objects';
 import type { Asking, KubeletState, PodMessage, RuntimePod } from '../types';
 import { isRunning } from './containerd';
 import { type KubeletTurn, runtimeOf, setRuntime } from './kubeletTurn';
+import { isHung } from './software';
 
 /**
  * Pods that ask each other, by messages between their machines. The asking machine watches who is ready, as its
@@ -97,6 +98,12 @@ function listens(pod: RuntimePod | null, now: Micros, port = 0): boolean {
   );
 }
 
+function hangs(pod: RuntimePod | null, now: Micros): boolean {
+  return (pod?.containers ?? []).some(
+    (one) => isRunning(one, now) && isHung(one.program, now - one.startedAt),
+  );
+}
+
 /** The API server calls a pod: that needs a machine with power, and no kubelet. */
 export function answerCall(
   { machine, address }: KubeletState,
@@ -108,6 +115,7 @@ export function answerCall(
   const pods = [...machine.pods.values()].filter(
     ({ sandbox }) => ip === address || ip === sandbox?.address,
   );
+  if (pods.some((pod) => listens(pod, at, port) && hangs(pod, at))) return [];
   const reply = {
     ...body,
     type: 'PodReply',
@@ -118,7 +126,8 @@ export function answerCall(
 
 function answer(turn: KubeletTurn, question: PodMessage): void {
   const { now, event } = turn;
-  if (listens(runtimeOf(turn, question.peerUid), now))
+  const peer = runtimeOf(turn, question.peerUid);
+  if (listens(peer, now) && !hangs(peer, now))
     turn.effects.push({ kind: 'send', to: event.from, body: { ...question, type: 'PodAnswer' } });
 }
 

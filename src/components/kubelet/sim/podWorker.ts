@@ -2,6 +2,7 @@ import { drawFraction } from '../../../kernel/draw';
 import { chart, setup } from '../../../kernel/machine';
 import type { Micros } from '../../../kernel/types';
 import { note, wake } from '../../../kube/daemon';
+import { parseTime, timestamp } from '../../../kube/time';
 import type { Pod } from '../../../kube/types';
 import type { PodWorker, RuntimePod, WorkerState } from '../types';
 import { releaseClaims } from './claimedVolumes';
@@ -152,10 +153,30 @@ function begin(turn: KubeletTurn, uid: string): void {
   const { now } = turn;
   changeWorker(turn, uid, { lookedAt: now, hasFailed: false, isBehind: false });
   tendProbes(turn, uid);
+  mindDeadline(turn, uid);
   reportStatus(turn, uid);
   const round = { since: now, until: now, container: '', done: [], pull: null };
   changeWorker(turn, uid, { round });
   proceed(turn, uid);
+}
+
+/** It counts from `startTime`, so pulls and init containers use it up, too (pkg/kubelet/active_deadline.go). */
+function mindDeadline(turn: KubeletTurn, uid: string): void {
+  const worker = workerOf(turn, uid);
+  const seconds = worker?.pod.spec.activeDeadlineSeconds;
+  if (worker === null || seconds === undefined || isEnding(worker)) return;
+  const { now, state } = turn;
+  const start = parseTime(worker.status.startTime ?? timestamp(state.epoch, now)) - state.epoch;
+  const due = start + seconds * SECOND;
+  if (now < due) {
+    const body = { type: 'POD_DEADLINE', uid };
+    wake(turn, `deadline/${uid}`, lookAfter(turn, due - 1) - now, body);
+    return;
+  }
+  const reason = 'DeadlineExceeded';
+  const message = 'Pod was active on the node longer than the specified deadline';
+  say(turn, worker.pod, 'Normal', reason, message);
+  changeWorker(turn, uid, { verdict: { reason, message } });
 }
 
 /** Does one thing after the other until there is nothing left to do, or something takes its time. */
@@ -184,7 +205,8 @@ function proceed(turn: KubeletTurn, uid: string): void {
   rest(turn, uid);
 }
 
-function isEnding({ pod, isGone, status }: PodWorker): boolean {
+export function isEnding({ pod, isGone, status, verdict }: PodWorker): boolean {
+  if (verdict !== undefined) return true;
   const isFinal = status.phase === 'Failed' || status.phase === 'Succeeded';
   return isGone || isFinal || pod.metadata.deletionTimestamp !== undefined;
 }
@@ -282,24 +304,24 @@ export function expectChange(turn: KubeletTurn, uid: string): void {
 }
 
 /** Seconds that the containers get; it only ever shrinks (pod_workers.go, calculateEffectiveGracePeriod). */
-function graceIn({ metadata, spec }: Pod): number {
+function graceIn({ metadata, spec }: Pod, most = Number.POSITIVE_INFINITY): number {
   const { deletionGracePeriodSeconds = 0 } = metadata;
   const seconds = deletionGracePeriodSeconds || (spec.terminationGracePeriodSeconds ?? 30);
-  return Math.max(1, seconds);
+  return Math.max(1, Math.min(seconds, most));
 }
 
-function terminate(turn: KubeletTurn, { pod }: PodWorker): void {
+function terminate(turn: KubeletTurn, { pod, verdict }: PodWorker): void {
   const { uid } = pod.metadata;
   stopProbes(turn, uid);
   tell(turn, uid, 'DELETED');
-  const grace = graceIn(pod);
+  const grace = graceIn(pod, verdict?.grace);
   changeWorker(turn, uid, { grace });
   stopAll(turn, pod, grace);
 }
 
-/** It was deleted once more, with less time. */
-function hurry(turn: KubeletTurn, { pod, grace }: PodWorker): void {
-  const left = graceIn(pod);
+/** It was deleted once more or evicted, with less time. */
+function hurry(turn: KubeletTurn, { pod, grace, verdict }: PodWorker): void {
+  const left = graceIn(pod, verdict?.grace);
   if (left >= grace) return;
   changeWorker(turn, pod.metadata.uid, { grace: left });
   stopAll(turn, pod, left);

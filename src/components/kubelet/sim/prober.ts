@@ -140,7 +140,7 @@ function nextDue(
     return now + ROUND_TRIP;
   if (last === 'success' && result === 'success') {
     // As long as it finds the same nothing happens: only the next change is worth an event.
-    const change = changeAfter(container.program, now - container.startedAt);
+    const change = changeAfter(container.program, probedAt - container.startedAt);
     if (change === null) return null;
     from = Math.max(from, container.startedAt + change);
   }

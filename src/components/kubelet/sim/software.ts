@@ -1,6 +1,6 @@
 import type { Micros } from '../../../kernel/types';
 import type { Container, Probe } from '../../../kube/types';
-import type { ImageSpec, Program } from '../types';
+import type { Fault, ImageSpec, Program } from '../types';
 import { fullReference, repositoryOf } from './registry';
 
 /**
@@ -37,6 +37,7 @@ export function programOf(container: Container, known: ImageSpec | null): Progra
     isWebServer: PORTS[name] === 80,
     ...(known !== null && {
       answers: known.ready,
+      ...(known.hangs !== undefined && { hangs: known.hangs }),
       uses: known.uses,
       asks: known.asks,
       ends: known.exits === null ? null : { after: known.after, exitCode: known.exits },
@@ -44,6 +45,39 @@ export function programOf(container: Container, known: ImageSpec | null): Progra
   };
   if (command.length === 0 && !(isShell && args.length > 0)) return own;
   return run([...command, ...args], own);
+}
+
+/** How bad a fault is that a verb gives; in a scenario's `images` one chooses. */
+const SLOW_START: Micros = 30 * SECOND;
+const LEAK = 100 * 2 ** 20;
+const WRITING = 2 ** 30;
+
+/** What a program does that gets a fault `age` after its start. */
+export function withFault(program: Program, fault: Fault, age: Micros): Program {
+  const { answers, uses } = program;
+  // Use is counted from the start, so what begins later starts below zero.
+  const faster = (by: number, { bytes, grows } = { bytes: 0, grows: 0 }) => ({
+    bytes: bytes - (by * age) / SECOND,
+    grows: grows + by,
+  });
+  switch (fault) {
+    case 'startSlowly':
+      return { ...program, answers: answers === null ? null : answers + SLOW_START };
+    case 'crash':
+      return { ...program, ends: { after: age, exitCode: 1 } };
+    case 'hang':
+      return { ...program, hangs: age + 1, ends: null, stops: null };
+    case 'leak':
+      return { ...program, uses: { ...uses, ...faster(LEAK, uses) } };
+    case 'fillDisk':
+      return { ...program, uses: { ...uses, disk: faster(WRITING, uses.disk) } };
+    case 'recover':
+      return program;
+  }
+}
+
+export function isHung({ hangs }: Program, age: Micros): boolean {
+  return hangs !== undefined && age >= hangs;
 }
 
 /** A `containerPort` makes nobody listen. It is believed only where the program or its configuration is unknown. */
@@ -178,7 +212,9 @@ export function findingOf(
   const { address, age, ports = [] } = at;
   const { exec, httpGet, tcpSocket, grpc } = probe;
   const isUp = program.answers !== null && age >= program.answers;
-  if (exec !== undefined) return findingOfCommand(program, exec.command ?? [], age, isUp);
+  const isSilent = isHung(program, age);
+  if (exec !== undefined)
+    return findingOfCommand(program, exec.command ?? [], age, isUp && !isSilent);
   const wanted = (httpGet ?? tcpSocket ?? grpc)?.port ?? 0;
   const port =
     typeof wanted === 'number'
@@ -188,12 +224,14 @@ export function findingOf(
   const refused = `dial tcp ${target}: connect: connection refused`;
   const listens = isUp && (program.ports.length === 0 || program.ports.includes(port));
   if (grpc !== undefined)
-    return listens
+    return listens && !isSilent
       ? null
       : `timeout: failed to connect service "${target}" within ${probe.timeoutSeconds ?? 1}s: context deadline exceeded`;
   if (httpGet === undefined) return listens ? null : refused;
   const { path = '/' } = httpGet;
   if (!listens) return `Get "http://${target}${path}": ${refused}`;
+  if (isSilent)
+    return `Get "http://${target}${path}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
   return program.isWebServer && !/^\/(index\.html)?(\?|$)/.test(path)
     ? 'HTTP probe failed with statuscode: 404'
     : null;
@@ -221,8 +259,8 @@ function isWithin({ from, to }: Program['files'][number], age: Micros): boolean 
 }
 
 /** When a probe may find something else than at `age`; null = never again. */
-export function changeAfter({ answers, files }: Program, age: Micros): Micros | null {
-  const changes = [answers ?? -1, ...files.flatMap(({ from, to }) => [from, to])];
+export function changeAfter({ answers, hangs = -1, files }: Program, age: Micros): Micros | null {
+  const changes = [answers ?? -1, hangs, ...files.flatMap(({ from, to }) => [from, to])];
   const later = changes.filter((one) => one > age && one < Number.MAX_SAFE_INTEGER);
   return later.length === 0 ? null : Math.min(...later);
 }

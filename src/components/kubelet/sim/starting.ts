@@ -8,6 +8,7 @@ import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, runtimeOf, say, setMachine, workerOf } from './kubeletTurn';
 import { tendNode } from './nodeStatus';
 import { beginAsking } from './podTalk';
+import { tendPressure } from './pressure';
 import {
   fullReference,
   knownImage,
@@ -218,6 +219,7 @@ export function endStart(turn: KubeletTurn, uid: string): void {
     stream: `${self}/container`,
   });
   setMachine(turn, started);
+  tendPressure(turn);
   beginAsking(turn, uid);
   setReason(turn, uid, name, null);
   const isShort = isSince(state.release, 35);

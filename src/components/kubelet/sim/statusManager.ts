@@ -5,7 +5,7 @@ import type { Pod, PodStatus } from '../../../kube/types';
 import type { PodWorker } from '../types';
 import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, runtimeOf, workerOf } from './kubeletTurn';
-import { podStatusOf, statusPatch } from './podStatus';
+import { type Findings, failedStatusOf, podStatusOf, statusPatch } from './podStatus';
 import { isReady, isStarted } from './prober';
 
 /**
@@ -27,7 +27,7 @@ export function reportStatus(turn: KubeletTurn, uid: string): void {
   const worker = workerOf(turn, uid);
   if (worker === null) return;
   const { epoch, release, address } = turn.state;
-  const status = podStatusOf({
+  const found: Findings = {
     pod: worker.pod,
     runtime: runtimeOf(turn, uid),
     before: worker.status,
@@ -39,8 +39,9 @@ export function reportStatus(turn: KubeletTurn, uid: string): void {
     epoch,
     release,
     hostAddress: address,
-  });
-  setStatus(turn, uid, status);
+  };
+  const { verdict } = worker;
+  setStatus(turn, uid, verdict ? failedStatusOf(found, verdict) : podStatusOf(found));
 }
 
 function isTerminated({ chart }: PodWorker): boolean {

@@ -1,7 +1,15 @@
 import type { Micros } from '../../../kernel/types';
 import { milliValueOf, unitsOf } from '../../../kube/quantity';
 import type { Container } from '../../../kube/types';
-import type { Cgroup, CpuUse, KubeletState, Machine, RuntimeContainer, RuntimePod } from '../types';
+import type {
+  Cgroup,
+  CpuUse,
+  KubeletState,
+  Machine,
+  RuntimeContainer,
+  RuntimePod,
+  Scarce,
+} from '../types';
 
 /** What programs really use of their machine. It follows from the time alone, and no scheduler hears of it. */
 
@@ -49,9 +57,13 @@ export function cpuUse({ machine, spec }: KubeletState, now: Micros): (pod: Runt
 
 /** Bytes. */
 export function memoryUse(machine: Machine, pod: RuntimePod, now: Micros): number {
-  return sumOf(runningIn(machine, pod, now), ({ program: { uses }, startedAt }) =>
-    Math.floor(uses.bytes + (uses.grows * (now - startedAt)) / 1_000_000),
-  );
+  return sumOf(runningIn(machine, pod, now), (one) => bytesUsed(one, 'memory', now));
+}
+
+export function bytesUsed(container: RuntimeContainer, resource: Scarce, now: Micros): number {
+  const { uses } = container.program;
+  const { bytes = 0, grows = 0 } = (resource === 'memory' ? uses : uses.disk) ?? {};
+  return Math.floor(bytes + (grows * (now - container.startedAt)) / 1_000_000);
 }
 
 export function sumOf<T>(all: readonly T[], amount: (one: T) => number): number {

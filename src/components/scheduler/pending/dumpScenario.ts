@@ -160,6 +160,8 @@ function machineOf({ metadata, spec, status }: Node, name: string | undefined) {
     memory,
     pods: Math.min(250, unitsOf(pods)),
     resources: others,
+    // What a dump calls allocatable has the threshold taken off already.
+    ...(unitsOf(`${memory}`) < unitsOf('100Mi') && { eviction: { hard: {} } }),
     labels: metadata.labels,
     taints,
   };
