@@ -51,6 +51,10 @@ export function flightOfApi(body: Body): FlightWords | null {
       const { name, isRefused: reject = false } = body as PodCall;
       return { ...words(body, `${name}: ${reject ? 'connection refused' : 'reached'}`), reject };
     }
+    case 'Scrape':
+      return words(body, 'GET /metrics/resource');
+    case 'Scraped':
+      return words(body, 'what pods use');
     case 'ApiHangUp':
       return words(body, 'hangs up');
     case 'ApiRefused':
@@ -78,6 +82,7 @@ export function labelOfRequest({ method, path }: Pick<ApiRequest, 'method' | 'pa
 function isRoutine(body: Body): boolean {
   if (body.type === 'ApiRequest') return (body as ApiRequest).path.includes('/leases');
   if (body.type === 'ApiResponse') return false;
+  if (body.type.startsWith('Scrape')) return true;
   return (
     body.type === 'ApiWatch' &&
     (body as ApiWatch).events.every(

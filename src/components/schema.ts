@@ -55,6 +55,7 @@ const gates = v.record(
 export const kubeSettings = {
   images: v.optional(images, {}),
   zones: v.optional(zones),
+  metrics: v.optional(v.boolean('write true or false')),
   apiserver: v.optional(apiserver, {}),
   scheduler: v.optional(scheduler, {}),
   controllers: v.optional(controllers, {}),
@@ -104,6 +105,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             scheduler: schedulerOf(raw.scheduler),
             controllers: controllersOf(raw.controllers),
             kubelets,
+            ...(raw.metrics && { hasMetrics: true }),
           },
   };
 }

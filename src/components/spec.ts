@@ -29,6 +29,8 @@ export interface KubeSpec extends Surroundings {
   readonly controllers: ControllersSpec;
   /** One for each node. */
   readonly kubelets: readonly KubeletSpec[];
+  /** What pods use is served, as by metrics-server. */
+  readonly hasMetrics?: true;
   /** Manifests that are applied as soon as the API server answers. */
   readonly objects: readonly Manifest[];
 }

@@ -47,23 +47,11 @@ const IDLE = {
     ],
   },
   withoutController: {
-    StatefulSet: [
-      'a real one makes numbered pods and their claims',
-      '실제로는 번호가 붙은 파드와 그 클레임을 만들어요',
-    ],
-    ReplicationController: [
-      'a real one makes pods, as a ReplicaSet does here',
-      '실제로는 여기의 ReplicaSet처럼 파드를 만들어요',
-    ],
     Job: [
       'a real one runs pods until enough have succeeded',
       '실제로는 필요한 만큼 성공할 때까지 파드를 실행해요',
     ],
     CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
-    HorizontalPodAutoscaler: [
-      'a real one changes the number of replicas with the load',
-      '실제로는 부하에 따라 레플리카 수를 바꿔요',
-    ],
   },
 } as const;
 export type Idleness = keyof typeof IDLE;
@@ -134,6 +122,29 @@ const GAPS: readonly Gap[] = [
     ko: () => [
       '인증서를 검증하지 않아서 caBundle은 PEM이기만 하면 돼요',
       'x509 오류를 보려면 Service에 orrery/untrusted=true 어노테이션을 붙이세요',
+    ],
+  },
+  {
+    at: /^HorizontalPodAutoscaler\.kind$/,
+    unless: (_, kube) => kube?.hasMetrics === true,
+    en: () => [
+      'This cluster has no metrics, so the autoscaler only keeps its minimum and maximum',
+      'write cluster.metrics: true in the scenario, and a load in its timeline',
+    ],
+    ko: () => [
+      '이 클러스터에는 메트릭이 없어서 오토스케일러는 최솟값과 최댓값만 지켜요',
+      '시나리오에 cluster.metrics: true를 적고 타임라인에 load를 넣으세요',
+    ],
+  },
+  {
+    at: /^HorizontalPodAutoscaler\.spec\.metrics\..*\.metric\.name$/,
+    en: (name) => [
+      `Only cpu and memory are measured, so "${name}" stays unknown`,
+      'a real cluster needs an adapter for it',
+    ],
+    ko: (name) => [
+      `cpu와 memory만 측정해서 "${name}" 값은 알 수 없어요`,
+      '실제 클러스터에서도 어댑터가 필요해요',
     ],
   },
   {
@@ -369,7 +380,10 @@ export function unmodelledOf(
     [...leavesOf(object, [])].flatMap(([path, value]) => {
       const field = [object.kind, ...path]
         .join('.')
-        .replace(/^(Deployment|ReplicaSet|DaemonSet)\.spec\.template\b/, 'Pod');
+        .replace(
+          /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)\.spec\.template\b/,
+          'Pod',
+        );
       const list = path.findIndex((key) => key === 'containers' || key === 'initContainers');
       const holder = valueAt(
         object,

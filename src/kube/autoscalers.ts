@@ -3,6 +3,7 @@ import type { Condition, KubeObject, ResourceList } from './types';
 /** `autoscaling/v2`, and the metrics that it goes by. */
 
 export interface Autoscaler extends KubeObject {
+  readonly kind: 'HorizontalPodAutoscaler';
   readonly spec: {
     readonly scaleTargetRef: Reference;
     readonly minReplicas: number;

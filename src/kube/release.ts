@@ -20,6 +20,8 @@ export interface Surroundings {
 const DEFAULTS = {
   /** Its plugin adds a clause to every FailedScheduling. */
   DynamicResourceAllocation: 34,
+  /** A StatefulSet may replace several pods at a time. */
+  MaxUnavailableStatefulSet: Number.POSITIVE_INFINITY,
   /** Containers that end again and again are started after 1 to 60 s instead of 10 to 300 s. */
   ReduceDefaultCrashLoopBackOffDecay: Number.POSITIVE_INFINITY,
   /** An idle scheduler tries pods before their back-off is over. */

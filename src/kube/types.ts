@@ -360,6 +360,37 @@ export interface ReplicaSet extends KubeObject {
     readonly conditions?: readonly Condition[];
   };
 }
+export interface ReplicationController extends Omit<ReplicaSet, 'kind' | 'spec'> {
+  readonly kind: 'ReplicationController';
+  readonly spec: Omit<ReplicaSet['spec'], 'selector'> & { readonly selector: Labels };
+}
+export interface StatefulSet extends KubeObject {
+  readonly kind: 'StatefulSet';
+  readonly spec: ReplicaSet['spec'] & {
+    readonly serviceName: string;
+    readonly podManagementPolicy: 'OrderedReady' | 'Parallel';
+    readonly updateStrategy: {
+      readonly type: 'RollingUpdate' | 'OnDelete';
+      readonly rollingUpdate?: {
+        readonly partition?: number;
+        readonly maxUnavailable?: number | string;
+      };
+    };
+    readonly revisionHistoryLimit: number;
+    readonly ordinals?: { readonly start?: number };
+    readonly volumeClaimTemplates?: readonly KubeObject[];
+    readonly persistentVolumeClaimRetentionPolicy: Readonly<
+      Record<'whenDeleted' | 'whenScaled', 'Retain' | 'Delete'>
+    >;
+  };
+  readonly status: Omit<ReplicaSet['status'], 'fullyLabeledReplicas'> & {
+    readonly currentReplicas?: number;
+    readonly updatedReplicas?: number;
+    readonly currentRevision?: string;
+    readonly updateRevision?: string;
+    readonly collisionCount?: number;
+  };
+}
 export interface DaemonSet extends KubeObject {
   readonly kind: 'DaemonSet';
   readonly spec: {

@@ -22,7 +22,7 @@ const COMPONENTS: Readonly<Record<string, string>> = {
   coredns: '',
   'kube-dns': '',
   containerd: '',
-  'metrics-server': '',
+  'metrics-server': 'metrics',
   'ingress-controller': '',
   cni: '',
 };

@@ -19,6 +19,8 @@ export const apiserverNames: Names = {
     'listFailed',
     'PodCall',
     'PodReply',
+    'Scrape',
+    'Scraped',
     'replied',
     'audited',
     'enqueued',

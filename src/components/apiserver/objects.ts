@@ -1,4 +1,5 @@
 import { keyOf } from '../../kube/api';
+import type { Autoscaler } from '../../kube/autoscalers';
 import type {
   CSINode,
   PersistentVolume,
@@ -14,6 +15,8 @@ import type {
   PodDisruptionBudget,
   PriorityClass,
   ReplicaSet,
+  ReplicationController,
+  StatefulSet,
 } from '../../kube/types';
 import type { ClusterWorld } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
@@ -93,6 +96,9 @@ type Listed =
   | PersistentVolume
   | DaemonSet
   | StorageClass
+  | StatefulSet
+  | ReplicationController
+  | Autoscaler
   | CSINode
   | PodDisruptionBudget
   | PriorityClass;
@@ -205,6 +211,19 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
     }
     case 'StorageClass':
       return [object.volumeBindingMode ?? ''];
+    case 'StatefulSet':
+    case 'ReplicationController': {
+      const { readyReplicas = 0 } = object.status ?? {};
+      return [`${readyReplicas}/${object.spec.replicas}`, readyReplicas < object.spec.replicas];
+    }
+    case 'HorizontalPodAutoscaler': {
+      const { currentReplicas = 0, conditions } = object.status ?? {};
+      const { minReplicas, maxReplicas } = object.spec;
+      return [
+        `${currentReplicas} (${minReplicas}–${maxReplicas})`,
+        conditions !== undefined && !isTrue(conditions, 'ScalingActive'),
+      ];
+    }
     case 'CSINode':
       return [(object.spec.drivers ?? []).map(({ name }) => name).join(', ')];
     case 'PodDisruptionBudget': {

@@ -47,7 +47,7 @@ export const apiserver: SimPart = {
 
 function stateOf(
   name: string,
-  { epoch, release, apiserver, kubelets }: KubeSpec,
+  { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -71,6 +71,7 @@ function stateOf(
       calls: [],
     },
     nodes: kubelets.map((one) => one.name),
+    ...(hasMetrics && { metrics: {} }),
     cache: NO_CACHE,
     inFlight: [],
     watchers: SortedMap.of(),

@@ -2,6 +2,7 @@ import type { AppendList } from '../../kernel/appendList';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EntityId, Micros } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
+import type { Scraped } from '../../kube/autoscalers';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
@@ -57,6 +58,8 @@ export interface ApiServerState extends ProcessState {
   readonly etcd: EtcdConnection;
   /** Machines that there really are: a Node may be written for one that is not. */
   readonly nodes: readonly string[];
+  /** What each node said last of its use; absent = the cluster has no metrics. */
+  readonly metrics?: Readonly<Record<string, Scraped>>;
   readonly cache: WatchCache;
   /** In the order in which they came. */
   readonly inFlight: readonly InFlight[];

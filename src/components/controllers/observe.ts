@@ -17,6 +17,13 @@ const TOLD: readonly (readonly [
   ['leaseLost', 'error', (_, who) => `${who} has lost its lease`],
   ['elected', 'role', (_, who) => `${who} leads`],
   ['scaled', 'decision', ({ replicaSet, from, to }) => `${replicaSet} ${from}→${to}`],
+  ['rescaled', 'decision', ({ target, from, to }) => `autoscaler: ${nameOf(target)} ${from}→${to}`],
+  ['ordinalMissing', 'decision', ({ statefulSet, pod }) => `${nameOf(statefulSet)} +${pod}`],
+  [
+    'ordinalDismissed',
+    'decision',
+    ({ statefulSet, pod, why }) => `${nameOf(statefulSet)} −${pod}: ${why}`,
+  ],
   ['tooFewReplicas', 'decision', ({ replicaSet, count }) => `${nameOf(replicaSet)} +${count} pods`],
   [
     'tooManyReplicas',

@@ -193,7 +193,8 @@ const NOTHING_CHOSEN = { selector: '', first: null };
 
 const scale = verb('scale', {
   on: 'kubernetes',
-  about: 'kubectl scale: how many pods a Deployment or a ReplicaSet shall have.',
+  about:
+    'kubectl scale: how many pods a Deployment, ReplicaSet, StatefulSet or ReplicationController shall have.',
   example: { object: 'deployment/web', replicas: 5 },
   fields: { ...named, replicas: integer(0, 10_000), by: speaker },
   refuses: refusesBoth,

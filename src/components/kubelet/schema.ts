@@ -7,12 +7,13 @@ import { tableName, USUAL_BYTES } from './sim/registry';
 import { type ImageSpec, type KubeletSpec, type Threshold, ZONE } from './types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
-const quantity = v.pipe(
+export const quantity = v.pipe(
   v.union([v.string(), v.number()], QUANTITY_HELP),
   v.transform(String),
   v.check((text) => (nanosOf(text) ?? -1n) >= 0n, QUANTITY_HELP),
 );
 const LABEL_HELP = 'write a label such as app=cache';
+export const label = v.pipe(v.string(LABEL_HELP), v.regex(/^[\w./-]+=[\w.-]+$/, LABEL_HELP));
 const labels = v.record(v.string(), v.string('write a text, in quotation marks'));
 
 const image = v.pipe(
@@ -47,7 +48,7 @@ const image = v.pipe(
     ),
     asks: v.optional(
       v.strictObject({
-        label: v.pipe(v.string(LABEL_HELP), v.regex(/^[\w./-]+=[\w.-]+$/, LABEL_HELP)),
+        label,
         every: v.optional(span, '1s'),
       }),
     ),

@@ -125,6 +125,14 @@ export interface Asking {
   readonly every: Micros;
 }
 
+/** Work that comes from outside to the pods with a label: those that are ready share it evenly. */
+export interface Load {
+  readonly type: 'LOAD';
+  readonly namespace: string;
+  readonly label: string;
+  readonly milliCpu: number;
+}
+
 /** From one machine to another and back. Pods go by `default/web`. */
 export interface PodMessage {
   readonly type: 'PodQuestion' | 'PodAnswer';
@@ -160,6 +168,7 @@ export interface KubeletState extends ProcessState {
   readonly neighbours: readonly string[];
   readonly connection: Connection;
   readonly recorder: Recorder;
+  readonly loads?: readonly Load[];
   readonly machine: Machine;
   readonly startedAt: Micros;
   readonly node: NodeKeeping;

@@ -1,8 +1,10 @@
 import * as v from 'valibot';
+import { milliValueOf } from '../../kube/quantity';
 import type { Node } from '../../kube/types';
 import { name } from '../values';
 import { type Offer, verb } from '../verb';
-import { FAULTS, type KubeletView, ZONE } from './types';
+import { label, quantity } from './schema';
+import { FAULTS, type KubeletView, type Load, ZONE } from './types';
 
 /** What happens to machines, and to the programs on them. */
 
@@ -130,4 +132,20 @@ const fill = verb('fill', {
   },
 });
 
-export const kubeletVerbs = [power, afflict, fill] as const;
+const load = verb('load', {
+  on: 'kubernetes',
+  about:
+    'So much work for processors comes to the pods with a label from now on; those that are ready share it.',
+  example: { label: 'app=web', cpu: '900m' },
+  fields: { label, cpu: quantity, namespace: v.optional(name, 'default') },
+  direct: ({ label, namespace, cpu }, around) => {
+    const body: Load = { type: 'LOAD', label, namespace, milliCpu: milliValueOf(cpu) };
+    return around.entities(/^kubelet\//).map((to) => ({ to, body }));
+  },
+  words: {
+    en: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
+    ko: ({ label, cpu }) => `${label} 부하 CPU ${cpu}`,
+  },
+});
+
+export const kubeletVerbs = [load, power, afflict, fill] as const;

@@ -1,4 +1,13 @@
-import { type Autoscaler, type Metric, type Reference, type Rules, SOURCES, type Source, type SourceName, sourceOf } from '../../../kube/autoscalers';
+import {
+  type Autoscaler,
+  type Metric,
+  type Reference,
+  type Rules,
+  SOURCES,
+  type Source,
+  type SourceName,
+  sourceOf,
+} from '../../../kube/autoscalers';
 import { nanosOf } from '../../../kube/quantity';
 import type { KubeObject } from '../../../kube/types';
 import {
@@ -138,15 +147,25 @@ export const firstAutoscalerKind: Kind = {
   },
   shown: (object) => {
     const { metrics, behavior, ...spec } = (object as Autoscaler).spec;
-    const { currentReplicas = 0, desiredReplicas = 0, lastScaleTime, currentMetrics } =
-      (object as Partial<Autoscaler>).status ?? {};
+    const {
+      currentReplicas = 0,
+      desiredReplicas = 0,
+      lastScaleTime,
+      currentMetrics,
+    } = (object as Partial<Autoscaler>).status ?? {};
     const share = metrics.map(shareIn).find(Boolean);
-    const used = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.current?.averageUtilization;
+    const used = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.current
+      ?.averageUtilization;
     return {
       ...object,
       apiVersion: 'autoscaling/v1',
       spec: { ...spec, ...(share && { targetCPUUtilizationPercentage: share }) },
-      status: { ...(lastScaleTime && { lastScaleTime }), currentReplicas, desiredReplicas, ...(used !== undefined && { currentCPUUtilizationPercentage: used }) },
+      status: {
+        ...(lastScaleTime && { lastScaleTime }),
+        currentReplicas,
+        desiredReplicas,
+        ...(used !== undefined && { currentCPUUtilizationPercentage: used }),
+      },
     };
   },
 };
@@ -163,7 +182,6 @@ function referenceCauses({ kind, name }: Reference, field: string): Causes {
 }
 
 const TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
-
 
 function metricCauses(metric: Metric, field: string): Causes {
   const given = SOURCES.filter((name) => name in metric);

@@ -1,5 +1,6 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Resource } from '../../../kube/api';
+import type { Release } from '../../../kube/release';
 import type { KubeObject } from '../../../kube/types';
 import { type Causes, FINE } from './causes';
 import { AGE, type Column, NAME } from './columns';
@@ -38,7 +39,7 @@ export interface Kind extends Resource {
   readonly isQuestion?: true;
   readonly name: NameRule;
   /** Fills in what a manifest leaves out. */
-  readonly defaulted: (object: KubeObject) => KubeObject;
+  readonly defaulted: (object: KubeObject, release?: Release) => KubeObject;
   /** What may not be set at creation goes, and what only the server knows comes. */
   readonly created: (object: KubeObject) => KubeObject;
   /** The same at an update: what is not this endpoint's stays as it was. */
@@ -130,7 +131,7 @@ export function kind(given: Given): Kind {
 }
 
 interface Rules<O> {
-  readonly defaulted?: (object: O) => O;
+  readonly defaulted?: (object: O, release?: Release) => O;
   readonly created?: (object: O) => O | KubeObject;
   readonly updated?: (object: O, before: O) => O;
   readonly refused?: (object: O, before: O | null) => Causes;

@@ -1,4 +1,5 @@
 import { isSameJson } from '../../../kernel/json';
+import { isEnabled } from '../../../kube/release';
 import type { PersistentVolumeClaim } from '../../../kube/storage';
 import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../../kube/types';
 import {
@@ -90,7 +91,9 @@ export const statefulSetKind = typedKind<StatefulSet>({
   subresources: ['scale', 'status'],
   // Its pods' host names are made of it.
   name: dnsLabel,
-  defaulted: (set) => {
+  defaulted: (set, release) => {
+    const isOff = release && !isEnabled(release, 'MaxUnavailableStatefulSet');
+    const gated = release && { maxUnavailable: isOff ? () => undefined : 1 };
     const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
     const isParted = !type || (type === 'RollingUpdate' && rollingUpdate !== undefined);
     return completed(set, {
@@ -101,8 +104,7 @@ export const statefulSetKind = typedKind<StatefulSet>({
         revisionHistoryLimit: 10,
         updateStrategy: {
           type: 'RollingUpdate',
-          // The gate MaxUnavailableStatefulSet is off.
-          ...(isParted && { rollingUpdate: { partition: 0, maxUnavailable: () => undefined } }),
+          ...(isParted && { rollingUpdate: { partition: 0, ...gated } }),
         },
         persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
         template: templateDefaults,
@@ -174,8 +176,15 @@ function withClaims({ template, volumeClaimTemplates = [] }: StatefulSet['spec']
 }
 
 function partitionCauses({ type, rollingUpdate }: Strategy = {}): Causes {
+  const { partition, maxUnavailable: most = 1 } = rollingUpdate ?? {};
+  const at = `${STRATEGY}.rollingUpdate.maxUnavailable`;
   if (type === 'RollingUpdate')
-    return atLeastZero(`${STRATEGY}.rollingUpdate.partition`, rollingUpdate?.partition);
+    return [
+      ...atLeastZero(`${STRATEGY}.rollingUpdate.partition`, partition),
+      ...shareCauses(at, most),
+      ...when(most === 0 || most === '0%', invalidValue(at, most, 'cannot be 0')),
+      ...notMoreThanAll(at, most),
+    ];
   const rolling = rollingUpdate
     ? { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null }
     : null;

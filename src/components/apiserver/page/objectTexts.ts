@@ -63,6 +63,9 @@ export const exploreTexts = {
     pods: 'Pods',
     nodes: 'Nodes',
     listed: {
+      StatefulSet: 'StatefulSets',
+      ReplicationController: 'ReplicationControllers',
+      HorizontalPodAutoscaler: 'Autoscalers',
       DaemonSet: 'DaemonSets',
       PersistentVolumeClaim: 'Claims',
       PersistentVolume: 'Volumes',
@@ -101,6 +104,9 @@ export const exploreTexts = {
     pods: '파드',
     nodes: '노드',
     listed: {
+      StatefulSet: '스테이트풀셋',
+      ReplicationController: '레플리케이션 컨트롤러',
+      HorizontalPodAutoscaler: '오토스케일러',
       DaemonSet: '데몬셋',
       PersistentVolumeClaim: '클레임',
       PersistentVolume: '볼륨',

@@ -1,6 +1,7 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Micros } from '../../../kernel/types';
 import { type ApiRequest, pathOf } from '../../../kube/api';
+import { METRICS } from '../../../kube/autoscalers';
 import { wake } from '../../../kube/daemon';
 import { SERVICE_NAME } from '../../../kube/endpoints';
 import { timestamp } from '../../../kube/time';
@@ -22,6 +23,7 @@ import {
 import { objectsUnder } from './cache';
 import type { ServerTurn } from './etcd';
 import { type Ask, ownRequest } from './loopback';
+import { serveMetrics } from './metrics';
 
 /** kube-aggregator: an APIService says who serves a group version, the server itself or pods behind a Service. */
 
@@ -102,9 +104,21 @@ export function aggregating(route: (turn: ServerTurn, flight: InFlight) => Verdi
         reply: isAvailable(one) ? reply : { code: 503, body: 'service unavailable\n' },
       };
     }
+    const measured = serveMetrics(turn, flight.info);
+    if (measured !== null) return { event: 'ANSWERED', reply: measured };
     const verdict = route(turn, flight);
     if (verdict.event !== 'ANSWERED' || !/^\/apis(\/[^/]*)?\/?$/.test(path)) return verdict;
-    const others = remoteOnes(turn).filter(({ spec }) => group === '' || spec.group === group);
+    const own = turn.state.metrics
+      ? [
+          {
+            ...localOne(METRICS, 'onstart'),
+            status: { conditions: [LOCAL] },
+          } as unknown as ApiService,
+        ]
+      : [];
+    const others = [...own, ...remoteOnes(turn)].filter(
+      ({ spec }) => group === '' || spec.group === group,
+    );
     const rank = ({ spec }: ApiService) =>
       (spec.groupPriorityMinimum ?? 0) * 1001 + (spec.versionPriority ?? 0);
     return {

@@ -40,6 +40,7 @@ import {
   leased,
 } from './housekeeping';
 import type { WaitOver } from './loopback';
+import { hearScraped, scrape } from './metrics';
 import { optionsOf } from './options';
 import { advance, expire, receive, reply, resume, resumeReaders, resumeWaiting } from './pipeline';
 import { checkProgress, type LateBody, tooLate } from './reading';
@@ -98,6 +99,7 @@ const living = processOf<ApiServerState>({
     watchEtcd(turn);
     wake(turn, 'tend', TENDING, { type: 'TEND' });
     compactLater(turn);
+    scrape(turn);
   },
   hear: (turn) => {
     if (isBarred(turn)) return;
@@ -210,6 +212,12 @@ function hear(turn: ServerTurn): void {
       return;
     case 'WAIT_OVER':
       resumeWaiting(turn, (body as WaitOver).id);
+      return;
+    case 'SCRAPE':
+      scrape(turn);
+      return;
+    case 'Scraped':
+      hearScraped(turn);
       return;
     case 'PodReply':
       hearPod(turn);

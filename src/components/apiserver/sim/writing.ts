@@ -268,7 +268,8 @@ function admitted(
   settled?: Entries,
 ) {
   const { kind, info, paused } = from;
-  const object = info.subresource === '' ? (kind as Kind).defaulted(asked) : asked;
+  const object =
+    info.subresource === '' ? (kind as Kind).defaulted(asked, turn.state.release) : asked;
   const mutations = [{ by: 'request', object: asked }];
   const flight = paused === null ? mutatedBy({ ...from, mutations }, 'defaults', object) : from;
   const result = mutate(turn, flight, { object, before });

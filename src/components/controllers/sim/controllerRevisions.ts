@@ -58,14 +58,15 @@ export function* snapshot(
   owner: Revised,
   revision: number,
   collisions: number | undefined,
-): Sync<{ readonly hash: string; readonly collision: string }> {
+  label = REVISION_HASH,
+): Sync<{ readonly hash: string; readonly there: ControllerRevision; readonly collision: string }> {
   const { namespace, annotations } = owner.metadata;
   const { template } = owner.spec;
   const hash = templateHash(template, collisions);
   const name = `${owner.metadata.name}-${hash}`;
   const metadata = {
     name,
-    labels: { ...template.metadata?.labels, [REVISION_HASH]: hash },
+    labels: { ...template.metadata?.labels, [label]: hash },
     ...(annotations !== undefined && { annotations }),
     ownerReferences: [referenceOf(owner)],
   };
@@ -80,7 +81,7 @@ export function* snapshot(
   // Mostly it is the one of the last sync, which the cache has not heard of yet.
   const answer = made.code === 409 ? yield* ask(getting(CACHE, `${namespace}/${name}`)) : made;
   const there = yield* must<ControllerRevision>(answer);
-  return { hash, collision: isCurrent(owner, there) ? '' : made.error };
+  return { hash, there, collision: isCurrent(owner, there) ? '' : made.error };
 }
 
 export function* rewrite(revision: ControllerRevision): Sync<ControllerRevision> {

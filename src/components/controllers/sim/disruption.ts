@@ -21,7 +21,7 @@ export const disruptionController = controller<null>({
     poddisruptionbudgets: ({ object }: Change, desk) => desk.queue(keyOf(object)),
     pods: hearPod,
   },
-  reads: ['replicasets', 'deployments'],
+  reads: ['replicasets', 'deployments', 'statefulsets', 'replicationcontrollers'],
   sync,
 });
 
@@ -65,7 +65,10 @@ function expectedOf(job: Job<null>, budget: Budget, pods: readonly Pod[]): numbe
   for (const pod of pods) {
     const { name } = pod.metadata;
     const set = resolved(job.caches, 'replicasets', 'ReplicaSet', pod);
-    const workload = set && (resolved(job.caches, 'deployments', 'Deployment', set) ?? set);
+    const workload = set
+      ? (resolved(job.caches, 'deployments', 'Deployment', set) ?? set)
+      : (resolved(job.caches, 'statefulsets', 'StatefulSet', pod) ??
+        resolved(job.caches, 'replicationcontrollers', 'ReplicationController', pod));
     if (workload !== null) sizes.set(workload.metadata.uid, workload.spec.replicas);
     else if (controllerOf(pod) === null) unmanaged.push(name);
     else return `found no controllers for pod "${name}"`;

@@ -62,6 +62,8 @@ const USUAL: Graph['mapped'] = {
   'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
   'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
   'v1/Service': { ...RESOURCES.services, isNamespaced: true },
+  'v1/ReplicationController': { ...RESOURCES.replicationcontrollers, isNamespaced: true },
+  'apps/v1/StatefulSet': { ...RESOURCES.statefulsets, isNamespaced: true },
   'apps/v1/ReplicaSet': { ...RESOURCES.replicasets, isNamespaced: true },
   'apps/v1/Deployment': { ...RESOURCES.deployments, isNamespaced: true },
   'apps/v1/DaemonSet': { ...RESOURCES.daemonsets, isNamespaced: true },

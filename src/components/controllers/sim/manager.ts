@@ -29,10 +29,12 @@ import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
 import { volumeBinder } from './persistentvolume';
+import { autoscalerController } from './podautoscaler';
 import { podGarbageCollector } from './podgc';
 import { claimProtection, volumeProtection } from './protection';
-import { replicaSetController } from './replicaset';
+import { replicaSetController, replicationController } from './replicaset';
 import { resourceQuotaController } from './resourcequota';
+import { statefulSetController } from './statefulset';
 import {
   amountOf,
   begin,
@@ -54,6 +56,8 @@ import { taintEvictionController } from './tainteviction';
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  replicationController,
+  statefulSetController,
   daemonSetController,
   nodeLifecycleController,
   taintEvictionController,
@@ -64,6 +68,7 @@ export const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  autoscalerController,
   endpointsController,
   endpointSliceController,
   resourceQuotaController,

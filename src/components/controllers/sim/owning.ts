@@ -1,5 +1,6 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../kube/api';
+import type { Autoscaler } from '../../../kube/autoscalers';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
@@ -20,7 +21,9 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  ReplicationController,
   Service,
+  StatefulSet,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
 import { ask, fail, type Job, type Sync } from './syncing';
@@ -31,6 +34,9 @@ import { ask, fail, type Job, type Sync } from './syncing';
 interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
+  readonly replicationcontrollers: ReplicationController;
+  readonly statefulsets: StatefulSet;
+  readonly horizontalpodautoscalers: Autoscaler;
   readonly deployments: Deployment;
   readonly daemonsets: DaemonSet;
   readonly controllerrevisions: ControllerRevision;
@@ -55,6 +61,9 @@ export type Cache = keyof Kinds;
 export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
+  replicationcontrollers: { apiVersion: 'v1', resource: 'replicationcontrollers' },
+  statefulsets: { apiVersion: 'apps/v1', resource: 'statefulsets' },
+  horizontalpodautoscalers: { apiVersion: 'autoscaling/v2', resource: 'horizontalpodautoscalers' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
   daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
   controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
@@ -180,6 +189,7 @@ export function* claim<O extends KubeObject>(
   owner: Selecting,
   ownerCache: Cache,
   candidates: readonly O[],
+  isMember: (object: O) => boolean = () => true,
 ): Sync<O[]> {
   const claimed: O[] = [];
   const errors: string[] = [];
@@ -187,7 +197,7 @@ export function* claim<O extends KubeObject>(
   let mayAdopt: string | null = null;
   for (const object of candidates) {
     const controller = controllerOf(object);
-    const isChosen = selects(owner.spec.selector, object.metadata.labels);
+    const isChosen = selects(owner.spec.selector, object.metadata.labels) && isMember(object);
     if (controller !== null && controller.uid !== owner.metadata.uid) continue;
     if (controller !== null && isChosen) {
       claimed.push(object);

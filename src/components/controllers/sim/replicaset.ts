@@ -5,7 +5,13 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { matches, requirementsOf, selects } from '../../../kube/labelSelectors';
 import { sinceStart, timestamp } from '../../../kube/time';
-import type { Condition, Pod, ReplicaSet } from '../../../kube/types';
+import type {
+  Condition,
+  LabelSelector,
+  Pod,
+  ReplicaSet,
+  ReplicationController,
+} from '../../../kube/types';
 import {
   claim,
   controlledBy,
@@ -32,33 +38,65 @@ import {
   slowStart,
   untilAvailable,
 } from './pods';
-import { ask, controller, type Desk, fail, type Job, must, type Sync, together } from './syncing';
+import {
+  ask,
+  type Controller,
+  controller,
+  type Desk,
+  fail,
+  type Job,
+  must,
+  type Sync,
+  together,
+} from './syncing';
 
 /** Keeps as many pods as a ReplicaSet wants (pkg/controller/replicaset). */
 export const replicaSetController = controller<Expectations>({
   name: 'replicaset-controller',
   workers: 'concurrent-replicaset-syncs',
-  retries: Number.POSITIVE_INFINITY,
-  memory: SortedMap.of(),
-  hears: { replicasets: hearSet, pods: hearPod },
-  sync,
+  ...keeping('replicasets'),
 });
+
+/** The same for its ancestor (pkg/controller/replication). */
+export const replicationController = controller<Expectations>({
+  name: 'replicationcontroller-controller',
+  account: 'replication-controller',
+  signs: 'replication-controller',
+  workers: 'concurrent-rc-syncs',
+  ...keeping('replicationcontrollers'),
+});
+
+type SetCache = 'replicasets' | 'replicationcontrollers';
+type PodSet = ReplicaSet | ReplicationController;
+
+function keeping(cache: SetCache): Omit<Controller<Expectations>, 'name' | 'workers'> {
+  return {
+    retries: Number.POSITIVE_INFINITY,
+    memory: SortedMap.of(),
+    hears: { [cache]: hearSet, pods: (change: Change<Pod>, desk) => hearPod(cache, change, desk) },
+    sync: (job) => sync(cache, job),
+  };
+}
+
+function selectorOf({ kind, spec }: PodSet): LabelSelector {
+  return kind === 'ReplicaSet' ? spec.selector : { matchLabels: spec.selector };
+}
 
 /** Pods that are created or deleted in one sync at most (BurstReplicas). */
 const BURST = 500;
 
 type SetDesk = Desk<Expectations>;
 
-function hearSet({ type, object, before }: Change<ReplicaSet>, desk: SetDesk): void {
+function hearSet({ type, object, before }: Change<PodSet>, desk: SetDesk): void {
   const key = keyOf(object);
   const isOther = before !== null && before.metadata.uid !== object.metadata.uid;
   if (type === 'deleted' || isOther) desk.remember((all) => all.without(key));
   desk.queue(key);
 }
 
-function hearPod({ type, object: pod, before }: Change<Pod>, desk: SetDesk): void {
+function hearPod(cache: SetCache, { type, object: pod, before }: Change<Pod>, desk: SetDesk): void {
   const isGoing = type === 'deleted' || pod.metadata.deletionTimestamp !== undefined;
-  const set = setOf(pod, desk);
+  const set = setOf(cache, pod, desk);
   if (isGoing) {
     // Marked is as good as gone: its place can be taken.
     if (set !== null) {
@@ -71,7 +109,7 @@ function hearPod({ type, object: pod, before }: Change<Pod>, desk: SetDesk): voi
   const controllerBefore = before === null ? null : controllerOf(before);
   const isMoved = controllerBefore?.uid !== controllerOf(pod)?.uid;
   if (before !== null && controllerBefore !== null && isMoved) {
-    const old = setOf(before, desk);
+    const old = setOf(cache, before, desk);
     if (old !== null) desk.queue(keyOf(old));
   }
   if (controllerOf(pod) !== null) {
@@ -87,17 +125,22 @@ function hearPod({ type, object: pod, before }: Change<Pod>, desk: SetDesk): voi
   // Nobody controls it: perhaps somebody wants it now.
   const isOther = canonicalJson(before?.metadata.labels) !== canonicalJson(pod.metadata.labels);
   if (before !== null && !isOther && !isMoved) return;
-  for (const one of knownIn(desk.caches, 'replicasets', pod.metadata.namespace))
-    if (selects(one.spec.selector, pod.metadata.labels)) desk.queue(keyOf(one));
+  for (const one of knownIn(desk.caches, cache, pod.metadata.namespace))
+    if (selects(selectorOf(one), pod.metadata.labels)) desk.queue(keyOf(one));
 }
 
-function setOf(pod: Pod, { caches }: SetDesk): ReplicaSet | null {
-  return resolved(caches, 'replicasets', 'ReplicaSet', pod);
+function setOf(cache: SetCache, pod: Pod, { caches }: SetDesk): PodSet | null {
+  return resolved(
+    caches,
+    cache,
+    cache === 'replicasets' ? 'ReplicaSet' : 'ReplicationController',
+    pod,
+  );
 }
 
-function* sync(job: Job<Expectations>): Sync {
+function* sync(cache: SetCache, job: Job<Expectations>): Sync {
   const { caches, key } = job;
-  const set = known(caches, 'replicasets', key);
+  const set = known(caches, cache, key);
   if (set === null) {
     job.remember((all) => all.without(key));
     return;
@@ -107,10 +150,16 @@ function* sync(job: Job<Expectations>): Sync {
     ...controlledBy(caches, 'pods', set.metadata.uid),
     ...orphansIn(caches, 'pods', set.metadata.namespace),
   ].filter(isActive);
-  const pods = yield* claim(job, 'pods', set, 'replicasets', candidates);
+  const pods = yield* claim(
+    job,
+    'pods',
+    { ...set, spec: { selector: selectorOf(set) } },
+    cache,
+    candidates,
+  );
   const error = mayAct ? yield* manage(job, set, pods) : '';
   const { now, epoch } = job;
-  const written = yield* writeStatus(set, statusOf(set, pods, error, { now, epoch }));
+  const written = yield* writeStatus(cache, set, statusOf(set, pods, error, { now, epoch }));
   if (error !== '') yield* fail(error);
   const { minReadySeconds = 0 } = set.spec;
   const { readyReplicas = 0, availableReplicas = 0 } = written.status;
@@ -122,12 +171,12 @@ function* sync(job: Job<Expectations>): Sync {
   job.queue(key, waits.length > 0 ? Math.min(...waits) : minReadySeconds * 1_000_000);
 }
 
-function isEnding({ metadata }: ReplicaSet): boolean {
+function isEnding({ metadata }: PodSet): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
 /** Creates pods that are missing, deletes those that are too many; gives the first error. */
-function* manage(job: Job<Expectations>, set: ReplicaSet, pods: readonly Pod[]): Sync<string> {
+function* manage(job: Job<Expectations>, set: PodSet, pods: readonly Pod[]): Sync<string> {
   const { key } = job;
   const missing = set.spec.replicas - pods.length;
   const count = Math.min(Math.abs(missing), BURST);
@@ -151,7 +200,7 @@ function* manage(job: Job<Expectations>, set: ReplicaSet, pods: readonly Pod[]):
   return errors.find((error) => error !== '') ?? '';
 }
 
-function* remove(job: Job<Expectations>, set: ReplicaSet, pod: Pod): Sync<string> {
+function* remove(job: Job<Expectations>, set: PodSet, pod: Pod): Sync<string> {
   const { code, error } = yield* deletePod(job, set, pod);
   if (error === '') return '';
   job.remember((all) => deletionSeen(all, job.key, keyOf(pod)));
@@ -159,7 +208,7 @@ function* remove(job: Job<Expectations>, set: ReplicaSet, pod: Pod): Sync<string
 }
 
 /** Pods of all ReplicaSets that the same Deployment controls. */
-function relatedPods({ caches }: Job<Expectations>, set: ReplicaSet): Pod[] {
+function relatedPods({ caches }: Job<Expectations>, set: PodSet): Pod[] {
   const owner = controllerOf(set);
   if (owner === null) return [];
   return controlledBy(caches, 'replicasets', owner.uid).flatMap(({ metadata }) =>
@@ -270,7 +319,7 @@ type SetStatus = ReplicaSet['status'];
 
 /** What there is, and what has failed. Numbers of 0 are left out but for the first, as Go writes them. */
 export function statusOf(
-  { metadata, spec, status }: ReplicaSet,
+  { metadata, spec, status }: PodSet,
   pods: readonly Pod[],
   error: string,
   clock: Clock,
@@ -318,13 +367,13 @@ function conditionsOf(
 }
 
 /** Writes the status if it is news; who was too late looks once more what there is now. */
-function* writeStatus(set: ReplicaSet, status: SetStatus): Sync<ReplicaSet> {
+function* writeStatus(cache: SetCache, set: PodSet, status: SetStatus): Sync<PodSet> {
   if (canonicalJson(set.status) === canonicalJson(status)) return set;
-  const first = yield* ask(updating('replicasets', { ...set, status } as ReplicaSet, 'status'));
-  if (first.error === '') return first.body as ReplicaSet;
+  const first = yield* ask(updating(cache, { ...set, status } as PodSet, 'status'));
+  if (first.error === '') return first.body as PodSet;
   const { namespace, name } = set.metadata;
-  const path = pathOf(RESOURCES.replicasets, { namespace, name });
-  const current = yield* must<ReplicaSet>(yield* ask({ method: 'GET', path }));
-  const again = { ...current, status } as ReplicaSet;
-  return yield* must<ReplicaSet>(yield* ask(updating('replicasets', again, 'status')));
+  const path = pathOf(RESOURCES[cache], { namespace, name });
+  const current = yield* must<PodSet>(yield* ask({ method: 'GET', path }));
+  const again = { ...current, status } as PodSet;
+  return yield* must<PodSet>(yield* ask(updating(cache, again, 'status')));
 }

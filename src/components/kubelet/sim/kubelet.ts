@@ -7,7 +7,14 @@ import { note, processOf } from '../../../kube/daemon';
 import { unitsOf } from '../../../kube/quantity';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
-import type { AfflictBody, FillBody, KillContainerBody, KubeletState, PodWorker } from '../types';
+import type {
+  AfflictBody,
+  FillBody,
+  KillContainerBody,
+  KubeletState,
+  Load,
+  PodWorker,
+} from '../types';
 import { hearFetched } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
 import { afflicting, booted, killing } from './containerd';
@@ -35,6 +42,7 @@ import {
 } from './pressure';
 import { askProbe, tendProbes } from './prober';
 import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
+import { answerScrape, watchLoads, withLoad } from './usage';
 
 /**
  * A kubelet: it watches for pods that are bound to its node, and runs them. Its memory ends with it; its machine goes
@@ -42,7 +50,12 @@ import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './status
  */
 export const kubeletProcess: Component<KubeletState> = {
   react: (state, event) =>
-    event.body.type === 'PodCall' ? [state, answerCall(state, event)] : living.react(state, event),
+    event.body.type === 'PodCall'
+      ? [state, answerCall(state, event)]
+      : living.react(
+          event.body.type === 'LOAD' ? withLoad(state, event.body as Load) : state,
+          event,
+        ),
 };
 
 const living = processOf<KubeletState>({
@@ -66,6 +79,7 @@ const living = processOf<KubeletState>({
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
     follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
     startNode(turn);
+    watchLoads(turn);
     for (const uid of machine.pods.keys()) beginAsking(turn, uid);
   },
   hear,
@@ -83,6 +97,8 @@ function hear(turn: KubeletTurn): void {
   else if (body.type === 'PROBE') {
     if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(turn);
+  else if (body.type === 'LOAD') watchLoads(turn);
+  else if (body.type === 'Scrape') answerScrape(turn);
   else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
   else if (body.type === 'POD_DEADLINE') syncPod(turn, (body as unknown as { uid: string }).uid);
   else if (body.type === 'AFFLICT') afflict(turn, body as AfflictBody);

@@ -27,26 +27,33 @@ function askingOf({ now }: KubeletTurn, pod: RuntimePod | null): Asking | null {
   return asker?.program.asks ?? null;
 }
 
-function cacheName({ namespace }: RuntimePod, { label }: Asking): string {
+function cacheName(namespace: string, label: string): string {
   return `peers/${namespace}/${label}`;
+}
+
+export function watchPeers(turn: KubeletTurn, namespace: string, label: string): void {
+  const name = cacheName(namespace, label);
+  const query = `labelSelector=${encodeURIComponent(label)}`;
+  // No node may see the pods of others: this watch stands in for the controller that makes endpoints of them.
+  const credentials = { account: 'endpointslice-controller' };
+  if (turn.state.connection.informers[name] === undefined)
+    follow(turn, name, { apiVersion: 'v1', resource: 'pods', namespace, query, credentials });
+}
+
+export function readyPeers(state: KubeletState, namespace: string, label: string): Pod[] {
+  return cached<Pod>(state, cacheName(namespace, label)).filter(
+    ({ metadata, spec, status }) =>
+      metadata.deletionTimestamp === undefined &&
+      isTrue(status?.conditions, 'Ready') &&
+      state.neighbours.includes(spec.nodeName ?? ''),
+  );
 }
 
 export function beginAsking(turn: KubeletTurn, uid: string): void {
   const pod = runtimeOf(turn, uid);
   const asks = askingOf(turn, pod);
   if (pod === null || asks === null) return;
-  const { namespace } = pod;
-  const query = `labelSelector=${encodeURIComponent(asks.label)}`;
-  // No node may see the pods of others: this watch stands in for the controller that makes endpoints of them.
-  const credentials = { account: 'endpointslice-controller' };
-  if (turn.state.connection.informers[cacheName(pod, asks)] === undefined)
-    follow(turn, cacheName(pod, asks), {
-      apiVersion: 'v1',
-      resource: 'pods',
-      namespace,
-      query,
-      credentials,
-    });
+  watchPeers(turn, pod.namespace, asks.label);
   askLater(turn, asks, { type: 'ASK_POD', uid, count: 0 });
 }
 
@@ -69,12 +76,7 @@ function ask(turn: KubeletTurn, { type, uid, count }: AskBody): void {
   const asks = askingOf(turn, pod);
   if (pod === null || asks === null) return;
   askLater(turn, asks, { type, uid, count: count + 1 });
-  const peers = cached<Pod>(turn.state, cacheName(pod, asks)).filter(
-    ({ metadata, spec, status }) =>
-      metadata.deletionTimestamp === undefined &&
-      isTrue(status?.conditions, 'Ready') &&
-      turn.state.neighbours.includes(spec.nodeName ?? ''),
-  );
+  const peers = readyPeers(turn.state, pod.namespace, asks.label);
   const peer = peers[count % peers.length];
   if (peer === undefined) return;
   const body: PodMessage = {

@@ -1,5 +1,7 @@
 import type { Micros } from '../../../kernel/types';
+import { RESOLUTION, type Scraped } from '../../../kube/autoscalers';
 import { milliValueOf, unitsOf } from '../../../kube/quantity';
+import { timestamp } from '../../../kube/time';
 import type { Container } from '../../../kube/types';
 import type {
   Cgroup,
@@ -10,8 +12,10 @@ import type {
   RuntimePod,
   Scarce,
 } from '../types';
+import type { KubeletTurn } from './kubeletTurn';
+import { readyPeers, watchPeers } from './podTalk';
 
-/** What programs really use of their machine. It follows from the time alone, and no scheduler hears of it. */
+/** What programs really use of their machine. It follows from the time and the load, and no scheduler hears of it. */
 
 /** pkg/kubelet/cm/helpers_linux.go, MilliCPUToShares. */
 const SHARES = { perCpu: 1_024, least: 2 };
@@ -30,9 +34,11 @@ function runningIn({ offSince }: Machine, pod: RuntimePod, now: Micros): Runtime
 }
 
 /** Nobody gets more than the limit; where the machine has too little, it is shared in proportion to requests. */
-export function cpuUse({ machine, spec }: KubeletState, now: Micros): (pod: RuntimePod) => CpuUse {
-  const most = ({ program: { uses }, cgroup }: RuntimeContainer) =>
-    Math.min(uses.milliCpu, cgroup.milliCpu || uses.milliCpu);
+function cpuOfContainers(state: KubeletState, now: Micros): (one: RuntimeContainer) => CpuUse {
+  const { machine, spec } = state;
+  const loaded = sharesOfLoads(state, now);
+  const wanted = (one: RuntimeContainer) => one.program.uses.milliCpu + (loaded.get(one) ?? 0);
+  const most = (one: RuntimeContainer) => Math.min(wanted(one), one.cgroup.milliCpu || wanted(one));
   // The modest first: what they leave of their share goes to the others.
   const all = [...machine.pods.values()]
     .flatMap((pod) => runningIn(machine, pod, now))
@@ -46,11 +52,74 @@ export function cpuUse({ machine, spec }: KubeletState, now: Micros): (pod: Runt
     left -= used;
     shares -= one.cgroup.shares;
   }
+  return (one) => ({ used: given.get(one) ?? 0, wanted: wanted(one) });
+}
+
+/** A pod's share is done by its first container. */
+function sharesOfLoads(state: KubeletState, now: Micros): Map<RuntimeContainer, number> {
+  const { machine, loads = [] } = state;
+  const shares = new Map<RuntimeContainer, number>();
+  for (const { namespace, label, milliCpu } of loads) {
+    const peers = readyPeers(state, namespace, label);
+    for (const { metadata, spec } of peers) {
+      const pod = machine.pods.get(metadata.uid);
+      const first =
+        pod && runningIn(machine, pod, now).find(({ name }) => name === spec.containers[0]?.name);
+      if (first) shares.set(first, (shares.get(first) ?? 0) + Math.floor(milliCpu / peers.length));
+    }
+  }
+  return shares;
+}
+
+/** A load comes whether or not the kubelet runs, in place of the last one on these pods. */
+export function withLoad(state: KubeletState, load: Load): KubeletState {
+  const others = state.loads?.filter(
+    (one) => one.label !== load.label || one.namespace !== load.namespace,
+  );
+  return { ...state, loads: [...(others ?? []), load] };
+}
+
+export function watchLoads(turn: KubeletTurn): void {
+  for (const { namespace, label } of turn.state.loads ?? []) watchPeers(turn, namespace, label);
+}
+
+/** metrics-server needs two points of a container, or so long since its start (freshContainerMinMetricsResolution). */
+const YOUNGEST = 10_000_000;
+
+/** What is used at this instant stands for the whole window. */
+export function answerScrape({ state, now, event, effects }: KubeletTurn): void {
+  const { machine } = state;
+  const cpuOf = cpuOfContainers(state, now);
+  const when = { timestamp: timestamp(state.epoch, now), window: `${RESOLUTION}s` };
+  const usageOf = (pods: readonly RuntimePod[]) => ({
+    cpu: `${sumOf(
+      pods.flatMap(({ containers }) => containers),
+      (one) => cpuOf(one).used,
+    )}m`,
+    memory: `${Math.floor(sumOf(pods, (pod) => memoryUse(machine, pod, now)) / 1_024)}Ki`,
+  });
+  const all = [...machine.pods.values()];
+  const pods = all.flatMap((pod) => {
+    const running = runningIn(machine, pod, now);
+    if (running.length === 0 || running.some(({ startedAt }) => now - startedAt < YOUNGEST))
+      return [];
+    const containers = running.map((one) => ({
+      name: one.name,
+      usage: usageOf([{ ...pod, containers: [one] }]),
+    }));
+    return { metadata: { name: pod.name, namespace: pod.namespace }, ...when, containers };
+  });
+  const body: Scraped = { type: 'Scraped', node: { ...when, usage: usageOf(all) }, pods };
+  effects.push({ kind: 'send', to: event.from, body });
+}
+
+export function cpuUse(state: KubeletState, now: Micros): (pod: RuntimePod) => CpuUse {
+  const cpuOf = cpuOfContainers(state, now);
   return (pod) => {
-    const own = runningIn(machine, pod, now);
+    const own = runningIn(state.machine, pod, now);
     return {
-      used: sumOf(own, (one) => given.get(one) ?? 0),
-      wanted: sumOf(own, ({ program }) => program.uses.milliCpu),
+      used: sumOf(own, (one) => cpuOf(one).used),
+      wanted: sumOf(own, (one) => cpuOf(one).wanted),
     };
   };
 }

@@ -54,6 +54,10 @@ import {
   podsToDelete,
   ranksOf,
 } from '../../../../src/components/controllers/sim/replicaset';
+import {
+  claimName,
+  parentAndOrdinal,
+} from '../../../../src/components/controllers/sim/statefulset/identity';
 import { type Sync, together } from '../../../../src/components/controllers/sim/syncing';
 import {
   noExecuteTaints,
@@ -86,6 +90,7 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../../src/kube/types';
+import { desiredReplicas, type Measured } from './autoscaler';
 
 /** Functions of the controllers as the vectors' README calls them: what goes in, and what comes out. */
 
@@ -223,6 +228,14 @@ function run<T>(sync: Sync<T>, onBatch: (size: number) => void): T {
 export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
   shouldPodBeInEndpoints: ({ pod, includeTerminating }) =>
     isListed({ metadata: {}, ...(pod as object) } as Pod, includeTerminating),
+  desiredReplicas: (given) => desiredReplicas(given as unknown as Measured),
+  parentAndOrdinal: ({ podName }) => parentAndOrdinal(podName),
+  // No case at hand shows how its fields are called: any that speaks of the set names it, the other text the template.
+  claimName: ({ ordinal, ...names }) => {
+    const nameOf = (isSet: boolean) =>
+      String(Object.entries(names).find(([field]) => /set|parent/i.test(field) === isSet)?.[1]);
+    return claimName(nameOf(false), nameOf(true), ordinal);
+  },
   packSlices: ({ max, existing, newEndpoints }) => {
     const some = (length: number, net: number) =>
       Array.from({ length }, (_, i) => ({ addresses: [`${net}.${i}`] }));

@@ -80,6 +80,7 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   'pvc-protection': ['persistentvolumeclaim-protection-controller'],
   podgc: ['pod-garbage-collector-controller'],
   replicaset: ['replicaset-controller'],
+  statefulset: ['statefulset-controller'],
   serviceaccount: ['serviceaccount-controller'],
   'taint-eviction': ['taint-eviction-controller'],
 };

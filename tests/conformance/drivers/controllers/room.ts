@@ -32,6 +32,7 @@ const CACHES: Readonly<Record<string, string>> = {
   'daemonset-controller': 'daemonsets',
   'deployment-controller': 'deployments',
   'replicaset-controller': 'replicasets',
+  'statefulset-controller': 'statefulsets',
 };
 const NOBODYS = new Set(['Event', 'Lease', 'ControllerRevision']);
 

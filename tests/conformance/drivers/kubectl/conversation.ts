@@ -9,6 +9,7 @@ import { KINDS } from '../../../../src/components/apiserver/kinds';
 import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { pathOf } from '../../../../src/kube/api';
+import type { Autoscaler } from '../../../../src/kube/autoscalers';
 import type { KubeObject, Node, ReplicaSet, Status } from '../../../../src/kube/types';
 import { NodeScript, storedIn } from './script';
 
@@ -149,6 +150,14 @@ export class Conversation {
     }
     let quietSince = live.now;
     let seen = objectsIn(live);
+    if (wait === 'the autoscaler tried to read the metrics') {
+      const hasTried = ({ status }: Autoscaler) => status.conditions !== undefined;
+      while (
+        live.now < end &&
+        !storedIn<Autoscaler>(live, 'horizontalpodautoscalers').some(hasTried)
+      )
+        this.pace.runTo(live.now + SECOND);
+    }
     const quiet = QUIET_OF[wait.split(' ')[0] ?? ''] ?? QUIET;
     while (live.now < end && live.now - quietSince < quiet) {
       this.pace.runTo(live.now + SECOND / 4);

@@ -38,7 +38,13 @@ export function failedAverage({ name, metric, target }: Source, error: string): 
 }
 
 /** The size that one resource asks for. */
-export function averageOf(source: Source, current: number, pods: readonly Pod[], metrics: readonly PodMetrics[], terms: Terms): Average {
+export function averageOf(
+  source: Source,
+  current: number,
+  pods: readonly Pod[],
+  metrics: readonly PodMetrics[],
+  terms: Terms,
+): Average {
   const byName = new Map(metrics.map((one) => [one.metadata.name, one]));
   const samples = pods.map((pod) => sampleOf(source, pod, byName.get(pod.metadata.name), terms));
   const begun = { ...failedAverage(source, ''), pods: samples };
@@ -50,7 +56,8 @@ export function averageOf(source: Source, current: number, pods: readonly Pod[],
   const unsaid = pods.map((pod) => requestOf(source, pod)).find((one) => typeof one === 'string');
   if (isPercent && unsaid !== undefined) return { ...begun, error: unsaid };
   const first = meanOf(begun, samples);
-  if (isPercent && first.requested === 0) return { ...begun, error: 'no metrics returned matched known pods' };
+  if (isPercent && first.requested === 0)
+    return { ...begun, error: 'no metrics returned matched known pods' };
 
   // Whoever is in doubt counts against the change.
   const way = Math.sign(first.ratio - 1);
@@ -64,14 +71,17 @@ export function averageOf(source: Source, current: number, pods: readonly Pod[],
   const { ratio, pods: count } = second ?? first;
   const replicas = Math.ceil(ratio * count);
   const reckoned = { ...begun, pods: filled, first, second, replicas: current };
-  if (1 - terms.tolerance <= ratio && ratio <= 1 + terms.tolerance) return { ...reckoned, verdict: 'tolerated' };
+  if (1 - terms.tolerance <= ratio && ratio <= 1 + terms.tolerance)
+    return { ...reckoned, verdict: 'tolerated' };
   if (second !== null && (way * (ratio - 1) < 0 || way * (replicas - current) < 0))
     return { ...reckoned, verdict: 'reversed' };
   return { ...reckoned, verdict: 'scaled', replicas };
 }
 
 function meanOf({ isPercent, target }: Average, samples: readonly Sample[]): Mean {
-  const entered = samples.filter(({ standing, assumed }) => standing === 'counted' || assumed !== null);
+  const entered = samples.filter(
+    ({ standing, assumed }) => standing === 'counted' || assumed !== null,
+  );
   const used = sum(entered.map((one) => one.assumed ?? one.used ?? 0));
   const requested = sum(entered.map((one) => one.requested));
   const value = Math.floor(isPercent ? (used * 100) / requested : used / entered.length);
@@ -94,7 +104,12 @@ function sampleOf(source: Source, pod: Pod, metrics: PodMetrics | undefined, ter
 }
 
 /** A program that is starting takes processor time that says nothing of the load (groupPods). */
-function standingOf(resource: string, { metadata, status }: Pod, metrics: PodMetrics | undefined, terms: Terms): Sample['standing'] {
+function standingOf(
+  resource: string,
+  { metadata, status }: Pod,
+  metrics: PodMetrics | undefined,
+  terms: Terms,
+): Sample['standing'] {
   if (metadata.deletionTimestamp !== undefined) return 'terminating';
   if (status.phase === 'Failed') return 'failed';
   if (status.phase === 'Pending') return 'pending';
@@ -105,8 +120,10 @@ function standingOf(resource: string, { metadata, status }: Pod, metrics: PodMet
   const started = sinceStart(terms.epoch, status.startTime);
   const changed = sinceStart(terms.epoch, ready.lastTransitionTime ?? status.startTime);
   const isYoung = terms.now < started + terms.cpuInitialization;
-  if (ready.status === 'False') return isYoung || changed < started + terms.readinessDelay ? 'unready' : 'counted';
-  const from = sinceStart(terms.epoch, metrics.timestamp) - Number.parseFloat(metrics.window) * SECOND;
+  if (ready.status === 'False')
+    return isYoung || changed < started + terms.readinessDelay ? 'unready' : 'counted';
+  const from =
+    sinceStart(terms.epoch, metrics.timestamp) - Number.parseFloat(metrics.window) * SECOND;
   return isYoung && from < changed ? 'warming' : 'counted';
 }
 
@@ -115,7 +132,9 @@ function requestOf({ name = '', container }: Source, { metadata, spec }: Pod): n
   const whole = spec.resources?.requests?.[name];
   if (whole !== undefined && container === undefined) return milliValueOf(whole);
   const sidecars = spec.initContainers?.filter((one) => one.restartPolicy === 'Always') ?? [];
-  const meant = [...spec.containers, ...sidecars].filter((one) => one.name === (container ?? one.name));
+  const meant = [...spec.containers, ...sidecars].filter(
+    (one) => one.name === (container ?? one.name),
+  );
   const silent = meant.find(({ resources }) => resources?.requests?.[name] === undefined);
   return silent === undefined
     ? sum(meant.map(({ resources }) => milliValueOf(resources?.requests?.[name])))
@@ -125,14 +144,22 @@ function requestOf({ name = '', container }: Source, { metadata, spec }: Pod): n
 type Past = Pick<Autoscaling, 'recommended' | 'changes'>;
 
 /** What is left of a proposal after the recent ones, the pace and the bounds; and the recommendations to be kept. */
-export function tempered({ minReplicas, maxReplicas, behavior }: Autoscaler['spec'], current: number, proposed: number, past: Past, { now, stabilization }: Terms) {
+export function tempered(
+  { minReplicas, maxReplicas, behavior }: Autoscaler['spec'],
+  current: number,
+  proposed: number,
+  past: Past,
+  { now, stabilization }: Terms,
+) {
   const all = [...past.recommended, { at: now, replicas: proposed }];
   const within = (span: Micros) => all.filter(({ at }) => at === now || at > now - span);
   const sizes = (span: Micros) => within(span).map(({ replicas }) => replicas);
   const up = (behavior?.scaleUp.stabilizationWindowSeconds ?? 0) * SECOND;
   const down = (behavior?.scaleDown.stabilizationWindowSeconds ?? stabilization / SECOND) * SECOND;
   const highest = Math.max(...sizes(down));
-  const stabilized = behavior ? Math.min(Math.max(current, Math.min(...sizes(up))), highest) : highest;
+  const stabilized = behavior
+    ? Math.min(Math.max(current, Math.min(...sizes(up))), highest)
+    : highest;
   const most = behavior ? reach(behavior.scaleUp, 1, current, past, now) : Math.max(2 * current, 4);
   const least = behavior ? reach(behavior.scaleDown, -1, current, past, now) : minReplicas;
   const desired = Math.min(Math.max(stabilized, least, minReplicas), most, maxReplicas);
@@ -143,12 +170,21 @@ export function tempered({ minReplicas, maxReplicas, behavior }: Autoscaler['spe
 }
 
 /** How far the policies let it go one way. Each counts from the size at the beginning of its period. */
-function reach({ selectPolicy, policies }: Rules, way: 1 | -1, current: number, { changes }: Past, now: Micros): number {
+function reach(
+  { selectPolicy, policies }: Rules,
+  way: 1 | -1,
+  current: number,
+  { changes }: Past,
+  now: Micros,
+): number {
   if (selectPolicy === 'Disabled') return current;
   const steps = policies.map(({ type, value, periodSeconds }) => {
     const lately = changes.filter(({ at }) => at > now - periodSeconds * SECOND);
     const from = current - sum(lately.map(({ replicas }) => replicas));
-    const to = type === 'Pods' ? from + way * value : (way > 0 ? Math.ceil : Math.trunc)(from * (1 + (way * value) / 100));
+    const to =
+      type === 'Pods'
+        ? from + way * value
+        : (way > 0 ? Math.ceil : Math.trunc)(from * (1 + (way * value) / 100));
     return Math.max(0, way * (to - current));
   });
   return current + way * (selectPolicy === 'Min' ? Math.min : Math.max)(...steps);

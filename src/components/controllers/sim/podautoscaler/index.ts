@@ -1,14 +1,27 @@
 import { isSameJson } from '../../../../kernel/json';
 import { SortedMap } from '../../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../../kube/api';
-import { type Autoscaler, METRICS, type Metric, type PodMetrics, type Source, sourceOf } from '../../../../kube/autoscalers';
+import {
+  type Autoscaler,
+  METRICS,
+  type Metric,
+  type PodMetrics,
+  type Source,
+  sourceOf,
+} from '../../../../kube/autoscalers';
 import type { Answer } from '../../../../kube/client/apiClient';
 import type { Change } from '../../../../kube/client/informer';
 import { matches, parseSelector, readSelector } from '../../../../kube/labelSelectors';
 import { canonicalQuantity } from '../../../../kube/quantity';
 import { timestamp } from '../../../../kube/time';
 import type { Condition, KubeObject, Pod } from '../../../../kube/types';
-import { AUTOSCALER, type Autoscalers, type Autoscaling, type Average, type Reckoning } from '../../autoscaling';
+import {
+  AUTOSCALER,
+  type Autoscalers,
+  type Autoscaling,
+  type Average,
+  type Reckoning,
+} from '../../autoscaling';
 import { known, knownIn, updating } from '../owning';
 import { ask, controller, type Desk, type Job, type Sync } from '../syncing';
 import { averageOf, failedAverage, type Terms, tempered } from './arithmetic';
@@ -20,7 +33,7 @@ export const autoscalerController = controller<Autoscalers>({
   name: AUTOSCALER,
   account: 'horizontal-pod-autoscaler',
   signs: 'horizontal-pod-autoscaler',
-  workers: 5,
+  workers: 'concurrent-horizontal-pod-autoscaler-syncs',
   retries: 0,
   memory: SortedMap.of(),
   // Even a new one waits a whole period.
@@ -29,8 +42,16 @@ export const autoscalerController = controller<Autoscalers>({
   sync,
 });
 
-function termsOf({ now, epoch }: Desk<Autoscalers>): Terms & { readonly period: number } {
-  return { now, epoch, period: 15e6, tolerance: 0.1, stabilization: 300e6, cpuInitialization: 300e6, readinessDelay: 30e6 };
+function termsOf({ now, epoch, flags }: Desk<Autoscalers>): Terms & { readonly period: number } {
+  return {
+    now,
+    epoch,
+    period: flags['horizontal-pod-autoscaler-sync-period'],
+    tolerance: flags['horizontal-pod-autoscaler-tolerance'],
+    stabilization: flags['horizontal-pod-autoscaler-downscale-stabilization'],
+    cpuInitialization: flags['horizontal-pod-autoscaler-cpu-initialization-period'],
+    readinessDelay: flags['horizontal-pod-autoscaler-initial-readiness-delay'],
+  };
 }
 
 interface Scale extends KubeObject {
@@ -54,7 +75,13 @@ function* sync(job: Job<Autoscalers>): Sync {
   const look: Look = { job, hpa, status: hpa.status };
   const target = yield* targetOf(hpa);
   if (typeof target === 'string')
-    complain(look, 'AbleToScale', 'FailedGetScale', target, "the HPA controller was unable to get the target's current scale: ");
+    complain(
+      look,
+      'AbleToScale',
+      'FailedGetScale',
+      target,
+      "the HPA controller was unable to get the target's current scale: ",
+    );
   else yield* reconcile(look, target.path, target.scale);
   if (!isSameJson(look.status, hpa.status)) {
     const next = { ...hpa, status: look.status };
@@ -71,7 +98,10 @@ function tell(look: Look, type: string, holds: boolean, reason: string, message:
   const since = conditions[at]?.status === status ? conditions[at].lastTransitionTime : undefined;
   const lastTransitionTime = since ?? timestamp(look.job.epoch, look.job.now);
   const next: Condition = { type, status, lastTransitionTime, reason, message };
-  look.status = { ...look.status, conditions: at < 0 ? [...conditions, next] : conditions.with(at, next) };
+  look.status = {
+    ...look.status,
+    conditions: at < 0 ? [...conditions, next] : conditions.with(at, next),
+  };
 }
 
 function complain(look: Look, type: string, reason: string, error: string, preface = ''): void {
@@ -82,7 +112,10 @@ function complain(look: Look, type: string, reason: string, error: string, prefa
 const BUILT_IN = /^(apps\/\w+ (Deployment|ReplicaSet|StatefulSet)|v1 ReplicationController)$/;
 
 /** Or why there is none. */
-function* targetOf({ metadata: { namespace }, spec }: Autoscaler): Sync<{ readonly path: string; readonly scale: Scale } | string> {
+function* targetOf({
+  metadata: { namespace },
+  spec,
+}: Autoscaler): Sync<{ readonly path: string; readonly scale: Scale } | string> {
   const { apiVersion: written = 'v1', kind, name } = spec.scaleTargetRef;
   // Only the group counts.
   const apiVersion = written.replace(/^apps\/.*/, 'apps/v1');
@@ -92,7 +125,8 @@ function* targetOf({ metadata: { namespace }, spec }: Autoscaler): Sync<{ readon
     const { resources = [] }: { resources?: { kind: string; name: string }[] } = Object(body);
     resource = resources.find((one) => one.kind === kind)?.name;
   }
-  if (resource === undefined) return `no matches for kind "${kind}" in group "${apiVersion.split('/')[0]}"`;
+  if (resource === undefined)
+    return `no matches for kind "${kind}" in group "${apiVersion.split('/')[0]}"`;
   const path = pathOf({ apiVersion, resource }, { namespace, name, sub: 'scale' });
   const { error, body } = yield* ask({ method: 'GET', path });
   return error || { path, scale: body as Scale };
@@ -105,7 +139,13 @@ function* reconcile(look: Look, path: string, scale: Scale): Sync {
   const { job, hpa } = look;
   const { minReplicas: min, maxReplicas: max, scaleTargetRef: to } = hpa.spec;
   const { replicas: current = 0 } = scale.spec;
-  tell(look, 'AbleToScale', true, 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
+  tell(
+    look,
+    'AbleToScale',
+    true,
+    'SucceededGetScale',
+    "the HPA controller was able to get the target's current scale",
+  );
   const { currentReplicas: _, ...rest } = look.status;
   look.status = { ...rest, ...(current > 0 && { currentReplicas: current }), currentMetrics: null };
   let kept: Autoscaling = {
@@ -130,12 +170,19 @@ function* reconcile(look: Look, path: string, scale: Scale): Sync {
   const needsMetrics = current > 0 && kept.last.desired === current;
   if (needsMetrics) kept = yield* consult(look, kept);
   else if (current === 0)
-    tell(look, 'ScalingActive', false, 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
+    tell(
+      look,
+      'ScalingActive',
+      false,
+      'ScalingDisabled',
+      'scaling is disabled since the replica count of the target is zero',
+    );
   // Only here, where nothing is played again, is it known which event this is.
   job.remember((all) => all.with(job.key, { ...kept, last: { ...kept.last, event: job.event } }));
   const { desired, proposed } = kept.last;
   if (desired !== current) yield* rescale(look, path, scale, kept.last);
-  else if (!needsMetrics || proposed !== null) look.status = { ...look.status, desiredReplicas: desired };
+  else if (!needsMetrics || proposed !== null)
+    look.status = { ...look.status, desiredReplicas: desired };
 }
 
 /** client-go util/retry, DefaultRetry. */
@@ -146,7 +193,8 @@ function* rescale(look: Look, path: string, scale: Scale, last: Reckoning): Sync
   const { target, current, desired } = last;
   const said = `New size: ${desired}; reason: ${reasonOf(hpa, last)}`;
   job.note('rescaled', { autoscaler: job.key, target, from: current, to: desired });
-  const put = (read: unknown) => ask({ method: 'PUT', path, body: { ...(read as Scale), spec: { replicas: desired } } });
+  const put = (read: unknown) =>
+    ask({ method: 'PUT', path, body: { ...(read as Scale), spec: { replicas: desired } } });
   let answer = yield* put(scale);
   for (let tries = 1; answer.code === 409 && tries < TRIES; tries += 1) {
     answer = yield* ask({ method: 'GET', path });
@@ -154,16 +202,35 @@ function* rescale(look: Look, path: string, scale: Scale, last: Reckoning): Sync
   }
   if (answer.error !== '') {
     job.report(hpa, 'Warning', 'FailedRescale', `${said}; error: ${answer.error}`);
-    tell(look, 'AbleToScale', false, 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${answer.error}`);
+    tell(
+      look,
+      'AbleToScale',
+      false,
+      'FailedUpdateScale',
+      `the HPA controller was unable to update the target scale: ${answer.error}`,
+    );
     return;
   }
-  tell(look, 'AbleToScale', true, 'SucceededRescale', `the HPA controller was able to update the target scale to ${desired}`);
+  tell(
+    look,
+    'AbleToScale',
+    true,
+    'SucceededRescale',
+    `the HPA controller was able to update the target scale to ${desired}`,
+  );
   job.report(hpa, 'Normal', 'SuccessfulRescale', said);
-  look.status = { ...look.status, desiredReplicas: desired, lastScaleTime: timestamp(job.epoch, job.now) };
+  look.status = {
+    ...look.status,
+    desiredReplicas: desired,
+    lastScaleTime: timestamp(job.epoch, job.now),
+  };
   if (hpa.spec.behavior === undefined) return;
   job.remember((all) => {
     const kept = all.get(job.key) as Autoscaling; // since this look has reckoned
-    const changes = [...kept.changes.filter(({ at }) => at > job.now - LONGEST), { at: job.now, replicas: desired - current }];
+    const changes = [
+      ...kept.changes.filter(({ at }) => at > job.now - LONGEST),
+      { at: job.now, replicas: desired - current },
+    ];
     return all.with(job.key, { ...kept, changes });
   });
 }
@@ -208,21 +275,56 @@ function* consult(look: Look, kept: Autoscaling): Sync<Autoscaling> {
     failures.push({ metric, error: average.error });
     job.report(hpa, 'Warning', `FailedGet${metric.type}Metric`, average.error);
   }
-  look.status = { ...look.status, currentMetrics: metrics.map((one, i) => measured(one, averages[i])) };
+  look.status = {
+    ...look.status,
+    currentMetrics: metrics.map((one, i) => measured(one, averages[i])),
+  };
   const proposed = Math.max(...averages.map(({ replicas }) => replicas));
   if (failures[0] !== undefined && proposed < current) {
     const { metric, error } = failures[0];
-    tell(look, 'ScalingActive', false, `FailedGet${metric.type}Metric`, `the HPA was unable to compute the replica count: ${error}`);
-    job.report(hpa, 'Warning', 'FailedComputeMetricsReplicas', `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: failed to get ${titleOf(metric)} metric value: ${error}`);
+    tell(
+      look,
+      'ScalingActive',
+      false,
+      `FailedGet${metric.type}Metric`,
+      `the HPA was unable to compute the replica count: ${error}`,
+    );
+    job.report(
+      hpa,
+      'Warning',
+      'FailedComputeMetricsReplicas',
+      `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: failed to get ${titleOf(metric)} metric value: ${error}`,
+    );
     return { ...kept, last: { ...kept.last, averages } };
   }
-  tell(look, 'ScalingActive', true, 'ValidMetricFound', `the HPA was able to successfully calculate a replica count from ${deciding(hpa, averages, proposed)}`);
+  tell(
+    look,
+    'ScalingActive',
+    true,
+    'ValidMetricFound',
+    `the HPA was able to successfully calculate a replica count from ${deciding(hpa, averages, proposed)}`,
+  );
   const { recommended, ...result } = tempered(hpa.spec, current, proposed, kept, termsOf(job));
   const { stabilized, limit } = result;
   const [way, high] = behavior && proposed >= current ? ['Up', 'low'] : ['Down', 'high'];
-  if (stabilized === proposed) tell(look, 'AbleToScale', true, 'ReadyForNewScale', 'recommended size matches current size');
-  else tell(look, 'AbleToScale', true, `Scale${way}Stabilized`, `recent recommendations were ${high}er than current one, applying the ${high}est recent recommendation`);
-  if (limit === '') tell(look, 'ScalingLimited', false, 'DesiredWithinRange', 'the desired count is within the acceptable range');
+  if (stabilized === proposed)
+    tell(look, 'AbleToScale', true, 'ReadyForNewScale', 'recommended size matches current size');
+  else
+    tell(
+      look,
+      'AbleToScale',
+      true,
+      `Scale${way}Stabilized`,
+      `recent recommendations were ${high}er than current one, applying the ${high}est recent recommendation`,
+    );
+  if (limit === '')
+    tell(
+      look,
+      'ScalingLimited',
+      false,
+      'DesiredWithinRange',
+      'the desired count is within the acceptable range',
+    );
   else tell(look, 'ScalingLimited', true, limit, `the desired replica count is ${LIMITS[limit]}`);
   return { ...kept, recommended, last: { ...kept.last, averages, proposed, ...result } };
 }
@@ -240,7 +342,13 @@ function podsOf(look: Look, selector: string): Pod[] | string {
   const { namespace, name } = hpa.metadata;
   if (selector === '') {
     job.report(hpa, 'Warning', 'SelectorRequired', 'selector is required');
-    tell(look, 'ScalingActive', false, 'InvalidSelector', "the HPA target's scale is missing a selector");
+    tell(
+      look,
+      'ScalingActive',
+      false,
+      'InvalidSelector',
+      "the HPA target's scale is missing a selector",
+    );
     return 'selector is required';
   }
   const read = readSelector(selector);
@@ -249,7 +357,9 @@ function podsOf(look: Look, selector: string): Pod[] | string {
     complain(look, 'ScalingActive', 'InvalidSelector', error);
     return error;
   }
-  const pods = knownIn(job.caches, 'pods', namespace).filter(({ metadata }) => matches(read, metadata.labels));
+  const pods = knownIn(job.caches, 'pods', namespace).filter(({ metadata }) =>
+    matches(read, metadata.labels),
+  );
   const rivals = knownIn(job.caches, CACHE, namespace).filter((one) => {
     const written = one.metadata.name === name ? selector : job.memory.get(keyOf(one))?.selector;
     const its = written ? parseSelector(written) : null;
@@ -264,24 +374,47 @@ function podsOf(look: Look, selector: string): Pod[] | string {
 /** What client-go makes of an answer that is no Status (NewGenericServerResponse). */
 function refusal({ code, error }: Answer, resource: string): string {
   if (code === 404) return `the server could not find the requested resource (get ${resource})`;
-  return code === 503 ? `the server is currently unable to handle the request (get ${resource})` : error;
+  return code === 503
+    ? `the server is currently unable to handle the request (get ${resource})`
+    : error;
 }
 
-function* measure({ job, hpa }: Look, metric: Metric, { selector, last }: Autoscaling, pods: readonly Pod[]): Sync<Average> {
+function* measure(
+  { job, hpa }: Look,
+  metric: Metric,
+  { selector, last }: Autoscaling,
+  pods: readonly Pod[],
+): Sync<Average> {
   const { namespace } = hpa.metadata;
   const source = metric[sourceOf(metric) ?? 'resource'] as Source; // the server has seen to that
-  if (source.metric !== undefined) return failedAverage(source, unserved(metric, source, namespace));
+  if (source.metric !== undefined)
+    return failedAverage(source, unserved(metric, source, namespace));
   const path = `${pathOf({ apiVersion: METRICS, resource: 'pods' }, { namespace })}?labelSelector=${encodeURIComponent(selector)}`;
   const answer = yield* ask({ method: 'GET', path });
   const { items = [] }: { items?: PodMetrics[] } = Object(answer.body);
-  const why = answer.error === '' ? 'no metrics returned from resource metrics API' : `unable to fetch metrics from resource metrics API: ${refusal(answer, 'pods.metrics.k8s.io')}`;
+  const why =
+    answer.error === ''
+      ? 'no metrics returned from resource metrics API'
+      : `unable to fetch metrics from resource metrics API: ${refusal(answer, 'pods.metrics.k8s.io')}`;
   const average = averageOf(source, last.current, pods, items, termsOf(job));
-  const error = items.length === 0 ? `unable to get metrics for resource ${source.name}: ${why}` : average.error;
-  return { ...average, error: error && `failed to get ${source.name} ${average.isPercent ? 'utilization' : 'usage'}: ${error}` };
+  const error =
+    items.length === 0
+      ? `unable to get metrics for resource ${source.name}: ${why}`
+      : average.error;
+  return {
+    ...average,
+    error:
+      error &&
+      `failed to get ${source.name} ${average.isPercent ? 'utilization' : 'usage'}: ${error}`,
+  };
 }
 
 /** No adapter for other metrics can run here; these are the words of a cluster that has none. */
-function unserved({ external }: Metric, { metric, describedObject: object }: Source, namespace = ''): string {
+function unserved(
+  { external }: Metric,
+  { metric, describedObject: object }: Source,
+  namespace = '',
+): string {
   const name = metric?.name;
   if (external)
     return `unable to get external metric ${namespace}/${name}/nil: unable to fetch metrics from external metrics API: the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`;

@@ -1,7 +1,13 @@
 import { isSameJson } from '../../../../kernel/json';
 import { pathOf } from '../../../../kube/api';
 import type { Answer } from '../../../../kube/client/apiClient';
-import type { ControllerRevision, KubeObject, OwnerReference, Pod, StatefulSet } from '../../../../kube/types';
+import type {
+  ControllerRevision,
+  KubeObject,
+  OwnerReference,
+  Pod,
+  StatefulSet,
+} from '../../../../kube/types';
 import { REVISION_HASH } from '../controllerRevisions';
 import { aggregated, known, RESOURCES, referenceOf, updating } from '../owning';
 import { ask, type Job, type Sync } from '../syncing';
@@ -70,7 +76,9 @@ function withStorage(set: StatefulSet, pod: Pod): Pod {
     persistentVolumeClaim: { claimName: claimName(name, set.metadata.name, ordinalOf(pod)) },
   }));
   const isThere = own.every(({ name, persistentVolumeClaim: { claimName } }) =>
-    volumes.some((one) => one.name === name && Object(one.persistentVolumeClaim).claimName === claimName),
+    volumes.some(
+      (one) => one.name === name && Object(one.persistentVolumeClaim).claimName === claimName,
+    ),
   );
   const others = volumes.filter(({ name }) => !own.some((one) => one.name === name));
   return isThere ? pod : { ...pod, spec: { ...pod.spec, volumes: [...own, ...others] } };
@@ -83,7 +91,13 @@ function claimsOf({ caches }: SetJob, { metadata, spec }: StatefulSet, pod: Pod)
   });
 }
 
-function said(job: SetJob, set: StatefulSet, verb: 'Create' | 'Update' | 'Delete', pod: Pod, error: string): string {
+function said(
+  job: SetJob,
+  set: StatefulSet,
+  verb: 'Create' | 'Update' | 'Delete',
+  pod: Pod,
+  error: string,
+): string {
   const what = `${verb.toLowerCase()} Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
   if (error === '') job.report(set, 'Normal', `Successful${verb}`, `${what} successful`);
   else job.report(set, 'Warning', `Failed${verb}`, `${what} failed error: ${error}`);
@@ -94,15 +108,27 @@ export function* createClaims(job: SetJob, set: StatefulSet, pod: Pod): Sync<str
   const { namespace } = set.metadata;
   const errors: string[] = [];
   for (const { template, name, claim } of claimsOf(job, set, pod)) {
-    if (claim?.metadata.deletionTimestamp !== undefined) errors.push(`pvc ${name} is being deleted`);
+    if (claim?.metadata.deletionTimestamp !== undefined)
+      errors.push(`pvc ${name} is being deleted`);
     if (claim !== null) continue;
     const labels = { ...template.metadata.labels, ...set.spec.selector.matchLabels };
     const body = { ...template, metadata: { ...template.metadata, name, namespace, labels } };
-    const { code, error } = yield* ask({ method: 'POST', path: pathOf(RESOURCES[CLAIMS], { namespace }), body });
+    const { code, error } = yield* ask({
+      method: 'POST',
+      path: pathOf(RESOURCES[CLAIMS], { namespace }),
+      body,
+    });
     const whose = `Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
-    if (error === '') job.report(set, 'Normal', 'SuccessfulCreate', `create Claim ${name} ${whose} success`);
+    if (error === '')
+      job.report(set, 'Normal', 'SuccessfulCreate', `create Claim ${name} ${whose} success`);
     else errors.push(`failed to create PVC ${name}: ${error}`);
-    if (error !== '' && code !== 409) job.report(set, 'Warning', 'FailedCreate', `create Claim ${name} for ${whose} failed error: ${error}`);
+    if (error !== '' && code !== 409)
+      job.report(
+        set,
+        'Warning',
+        'FailedCreate',
+        `create Claim ${name} for ${whose} failed error: ${error}`,
+      );
   }
   return aggregated(errors);
 }
@@ -140,24 +166,36 @@ function names(reference: OwnerReference, { kind, metadata }: KubeObject): boole
 }
 
 function isOfNamesake(claim: KubeObject | null, owner: KubeObject): boolean {
-  return (claim?.metadata.ownerReferences ?? []).some((one) => names(one, owner) && one.uid !== owner.metadata.uid);
+  return (claim?.metadata.ownerReferences ?? []).some(
+    (one) => names(one, owner) && one.uid !== owner.metadata.uid,
+  );
 }
 
 /** A claim is about to go with the last pod of this number. */
 export function hasStaleClaim(job: SetJob, set: StatefulSet, pod: Pod): boolean {
-  return set.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete' && claimsOf(job, set, pod).some(({ claim }) => isOfNamesake(claim, pod));
+  return (
+    set.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete' &&
+    claimsOf(job, set, pod).some(({ claim }) => isOfNamesake(claim, pod))
+  );
 }
 
 /** The controller deletes no claim: it names the owner with which the garbage collector takes it. Gives them corrected. */
 function misowned(job: SetJob, set: StatefulSet, pod: Pod): KubeObject[] {
   const { whenScaled, whenDeleted } = set.spec.persistentVolumeClaimRetentionPolicy;
-  const owner = whenScaled === 'Delete' && !isWanted(set, pod) ? pod : whenDeleted === 'Delete' ? set : null;
+  const owner =
+    whenScaled === 'Delete' && !isWanted(set, pod) ? pod : whenDeleted === 'Delete' ? set : null;
   return claimsOf(job, set, pod).flatMap(({ claim }) => {
     if (claim === null || isOfNamesake(claim, set) || isOfNamesake(claim, pod)) return [];
     const { ownerReferences: all = [] } = claim.metadata;
     const others = all.filter((one) => !names(one, set) && !names(one, pod));
     const own = owner === null || others.some((one) => one.controller) ? [] : [referenceOf(owner)];
-    if (isSameJson(all.filter((one) => !others.includes(one)), own)) return [];
+    if (
+      isSameJson(
+        all.filter((one) => !others.includes(one)),
+        own,
+      )
+    )
+      return [];
     return { ...claim, metadata: { ...claim.metadata, ownerReferences: [...others, ...own] } };
   });
 }
@@ -165,7 +203,8 @@ function misowned(job: SetJob, set: StatefulSet, pod: Pod): KubeObject[] {
 export function* ownClaims(job: SetJob, set: StatefulSet, pod: Pod): Sync<string> {
   for (const claim of misowned(job, set, pod)) {
     const { error } = yield* ask(updating(CLAIMS, claim));
-    if (error !== '') return `could not update claim ${claim.metadata.name} for delete policy ownerRefs: ${error}`;
+    if (error !== '')
+      return `could not update claim ${claim.metadata.name} for delete policy ownerRefs: ${error}`;
   }
   return '';
 }

@@ -6,17 +6,38 @@ import { isEnabled } from '../../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../../kube/types';
 import { discard, hashOf, isCurrent, revisionsOf, rewrite, snapshot } from '../controllerRevisions';
 import { partOf } from '../deployment/rollout';
-import { aggregated, claim, controlledBy, controllerOf, known, knownIn, orphansIn, resolved, updating } from '../owning';
+import {
+  aggregated,
+  claim,
+  controlledBy,
+  controllerOf,
+  known,
+  knownIn,
+  orphansIn,
+  resolved,
+  updating,
+} from '../owning';
 import { hasEnded, isReady, slowStart, untilAvailable } from '../pods';
 import { ask, controller, type Desk, fail, type Job, type Sync } from '../syncing';
-import { createClaims, createMember, deleteMember, hasStaleClaim, isWanted, mendMember, ordinalOf, ownClaims, parentAndOrdinal, podOf } from './identity';
+import {
+  createClaims,
+  createMember,
+  deleteMember,
+  hasStaleClaim,
+  isWanted,
+  mendMember,
+  ordinalOf,
+  ownClaims,
+  parentAndOrdinal,
+  podOf,
+} from './identity';
 
 const CACHE = 'statefulsets';
 
 /** Keeps one pod for each number, and never two (pkg/controller/statefulset, stateful_set_control.go). */
 export const statefulSetController = controller<null>({
   name: 'statefulset-controller',
-  workers: 5,
+  workers: 'concurrent-statefulset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
   hears: { [CACHE]: ({ object }: Change, desk) => desk.queue(keyOf(object)), pods: hearPod },
@@ -31,7 +52,12 @@ function hearPod({ type, object: pod, before }: Change<Pod>, desk: Desk<null>): 
   }
   if (type === 'deleted' || controllerOf(pod) !== null) return;
   const { namespace, labels } = pod.metadata;
-  if (before !== null && controllerOf(before) === null && isSameJson(before.metadata.labels, labels)) return;
+  if (
+    before !== null &&
+    controllerOf(before) === null &&
+    isSameJson(before.metadata.labels, labels)
+  )
+    return;
   for (const set of knownIn(desk.caches, CACHE, namespace))
     if (selects(set.spec.selector, labels)) desk.queue(keyOf(set));
 }
@@ -58,20 +84,27 @@ function* sync(job: Job<null>): Sync {
   if (set === null) return;
   const { uid, name, namespace, deletionTimestamp } = set.metadata;
   const revisions = yield* revisionsOf(job, set, CACHE);
-  const candidates = [...controlledBy(caches, 'pods', uid), ...orphansIn(caches, 'pods', namespace)];
+  const candidates = [
+    ...controlledBy(caches, 'pods', uid),
+    ...orphansIn(caches, 'pods', namespace),
+  ];
   const isMember = ({ metadata }: Pod) => parentAndOrdinal(metadata.name).parent === name;
   const pods = yield* claim(job, 'pods', set, CACHE, candidates, isMember);
   const { update, collisionCount } = yield* revise(set, revisions);
-  const current = revisions.find(({ metadata }) => metadata.name === set.status.currentRevision) ?? update;
+  const current =
+    revisions.find(({ metadata }) => metadata.name === set.status.currentRevision) ?? update;
   const isOrdered = set.spec.podManagementPolicy !== 'Parallel';
   const look: Look = { job, set, pods, current, update, collisionCount, isOrdered, replaced: [] };
   // Nobody else says when a pod has been ready for long enough.
-  const waits = pods.flatMap((pod) => untilAvailable(pod, set.spec.minReadySeconds ?? 0, job) || []);
+  const waits = pods.flatMap(
+    (pod) => untilAvailable(pod, set.spec.minReadySeconds ?? 0, job) || [],
+  );
   if (waits.length > 0) job.queue(key, Math.min(...waits));
 
   const errors = [deletionTimestamp === undefined ? yield* manage(look) : ''];
   const next = { ...set, status: statusOf(look) };
-  if (!isSameJson(next.status, set.status)) errors.push((yield* ask(updating(CACHE, next, 'status'))).error);
+  if (!isSameJson(next.status, set.status))
+    errors.push((yield* ask(updating(CACHE, next, 'status'))).error);
   const live = new Set([current.metadata.name, update.metadata.name, ...pods.map(hashOf)]);
   const past = revisions.filter(({ metadata }) => !live.has(metadata.name));
   const { revisionHistoryLimit: limit } = set.spec;
@@ -81,15 +114,26 @@ function* sync(job: Job<null>): Sync {
 }
 
 /** The template's revision. One that comes back keeps its name and gets the next number. */
-function* revise(set: StatefulSet, revisions: readonly ControllerRevision[]): Sync<Pick<Look, 'update' | 'collisionCount'>> {
+function* revise(
+  set: StatefulSet,
+  revisions: readonly ControllerRevision[],
+): Sync<Pick<Look, 'update' | 'collisionCount'>> {
   let { collisionCount = 0 } = set.status;
   const newest = revisions.at(-1);
   const revision = (newest?.revision ?? 0) + 1;
   const same = revisions.findLast((one) => isCurrent(set, one));
   if (same !== undefined)
-    return { update: same === newest ? same : yield* rewrite({ ...same, revision }), collisionCount };
+    return {
+      update: same === newest ? same : yield* rewrite({ ...same, revision }),
+      collisionCount,
+    };
   for (; ; collisionCount += 1) {
-    const { there, collision } = yield* snapshot(set, revision, collisionCount, 'controller.kubernetes.io/hash');
+    const { there, collision } = yield* snapshot(
+      set,
+      revision,
+      collisionCount,
+      'controller.kubernetes.io/hash',
+    );
     if (collision === '') return { update: there, collisionCount };
   }
 }
@@ -99,7 +143,9 @@ function isGoing({ metadata }: Pod): boolean {
 }
 
 function isAvailable({ job, set }: Look, pod: Pod): boolean {
-  return pod.status.phase === 'Running' && untilAvailable(pod, set.spec.minReadySeconds ?? 0, job) === 0;
+  return (
+    pod.status.phase === 'Running' && untilAvailable(pod, set.spec.minReadySeconds ?? 0, job) === 0
+  );
 }
 
 function isHealthy(look: Look, pod: Pod): boolean {
@@ -112,18 +158,26 @@ function isHealthy(look: Look, pod: Pod): boolean {
  */
 function* manage(look: Look): Step {
   const { job, set, pods, current, update } = look;
-  const { replicas: length, ordinals, updateStrategy: { type, rollingUpdate } } = set.spec;
-  const old = type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? set.status.currentReplicas ?? 0);
+  const {
+    replicas: length,
+    ordinals,
+    updateStrategy: { type, rollingUpdate },
+  } = set.spec;
+  const old =
+    type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? set.status.currentReplicas ?? 0);
   const byOrdinal = new Map(pods.map((pod) => [ordinalOf(pod), pod]));
   const wanted = Array.from({ length }, (_, place) => {
     const ordinal = place + (ordinals?.start ?? 0);
     return byOrdinal.get(ordinal) ?? podOf(set, place < old ? current : update, ordinal);
   });
-  const condemned = pods.filter((pod) => ordinalOf(pod) >= 0 && !isWanted(set, pod)).sort((a, b) => ordinalOf(b) - ordinalOf(a));
+  const condemned = pods
+    .filter((pod) => ordinalOf(pod) >= 0 && !isWanted(set, pod))
+    .sort((a, b) => ordinalOf(b) - ordinalOf(a));
   const firstUnhealthy = condemned.findLast((pod) => !isHealthy(look, pod));
   let outcome = yield* forAll(look, wanted, (pod) => keep(look, pod));
   if (outcome === '') outcome = yield* forAll(look, condemned, (pod) => ownClaims(job, set, pod));
-  if (outcome === '') outcome = yield* forAll(look, condemned, (pod) => retire(look, pod, firstUnhealthy));
+  if (outcome === '')
+    outcome = yield* forAll(look, condemned, (pod) => retire(look, pod, firstUnhealthy));
   return outcome === '' && type === 'RollingUpdate' ? yield* roll(look, wanted) : outcome;
 }
 
@@ -144,19 +198,25 @@ function* forAll({ isOrdered }: Look, pods: readonly Pod[], step: (pod: Pod) => 
 
 function* keep(look: Look, pod: Pod): Step {
   const { job, set, isOrdered } = look;
-  if (hasEnded(pod)) return isGoing(pod) ? null : (yield* remove(look, pod, 'it has ended')).error || null;
+  if (hasEnded(pod))
+    return isGoing(pod) ? null : (yield* remove(look, pod, 'it has ended')).error || null;
   if (pod.status.phase === undefined) {
     if (hasStaleClaim(job, set, pod)) return null;
     job.note('ordinalMissing', { statefulSet: job.key, pod: pod.metadata.name });
     return (yield* createMember(job, set, pod)) || null;
   }
   if (pod.status.phase === 'Pending')
-    return (yield* createClaims(job, set, pod)) || (yield* (isOrdered ? ownClaims : mendMember)(job, set, pod)) || null;
+    return (
+      (yield* createClaims(job, set, pod)) ||
+      (yield* (isOrdered ? ownClaims : mendMember)(job, set, pod)) ||
+      null
+    );
   return isOrdered && !isHealthy(look, pod) ? null : yield* mendMember(job, set, pod);
 }
 
 function* retire(look: Look, pod: Pod, firstUnhealthy: Pod | undefined): Step {
-  if (isGoing(pod) || (look.isOrdered && !isAvailable(look, pod) && pod !== firstUnhealthy)) return null;
+  if (isGoing(pod) || (look.isOrdered && !isAvailable(look, pod) && pod !== firstUnhealthy))
+    return null;
   return (yield* remove(look, pod, 'not wanted')).error || null;
 }
 
@@ -186,10 +246,13 @@ function* roll(look: Look, wanted: readonly Pod[]): Step {
 function statusOf(look: Look): StatefulSet['status'] {
   const { set, pods, update, collisionCount, replaced } = look;
   const madeOf = ({ metadata }: ControllerRevision) =>
-    pods.filter((pod) => hashOf(pod) === metadata.name && !isGoing(pod) && !replaced.includes(pod)).length;
+    pods.filter((pod) => hashOf(pod) === metadata.name && !isGoing(pod) && !replaced.includes(pod))
+      .length;
   const readyReplicas = pods.filter((pod) => pod.status.phase === 'Running' && isReady(pod)).length;
   const updatedReplicas = madeOf(update);
-  const isOver = set.spec.updateStrategy.type === 'RollingUpdate' && Math.min(readyReplicas, updatedReplicas) >= set.spec.replicas;
+  const isOver =
+    set.spec.updateStrategy.type === 'RollingUpdate' &&
+    Math.min(readyReplicas, updatedReplicas) >= set.spec.replicas;
   const current = isOver ? update : look.current;
   const currentReplicas = madeOf(current);
   return {
