@@ -1,10 +1,33 @@
 import { expect, test } from 'vitest';
-import type { Deployment, Service } from '../../src/kube/types';
-import { KubeCluster, web } from '../support/kubeCluster';
+import type { Deployment, KubeEvent, Service } from '../../src/kube/types';
+import { autoscaler, KubeCluster, web } from '../support/kubeCluster';
 
 /** Writes that did something else than their writers had thought. */
 
 const base = new KubeCluster({ cluster: { nodes: 0, etcd: { members: 1 } } });
+
+// kubernetes/kubernetes#66385
+test('B1-13: kubectl apply takes back what the autoscaler has set, and once more when `replicas` is left out', () => {
+  const cluster = base.fork();
+  const sizesAfter = (file: object) => {
+    cluster.type({ do: 'apply', objects: [file] });
+    return [0, 15.1].map((seconds) => {
+      cluster.for(seconds);
+      return cluster.stored<Deployment>('/registry/deployments/')[0]?.spec.replicas;
+    });
+  };
+  const { replicas: _, ...spec } = web(1).spec;
+  const silent = { ...web(1), spec };
+  cluster.type({ do: 'apply', objects: [web(5), autoscaler(5, 10)] });
+  expect([web(1), silent, silent].map(sizesAfter).join(' ')).toBe('1,5 1,5 5,5');
+  expect(
+    cluster
+      .stored<KubeEvent>('/registry/events/')
+      .filter(({ reason }) => reason === 'SuccessfulRescale'),
+  ).toMatchObject([
+    { message: 'New size: 5; reason: Current number of replicas below Spec.MinReplicas', count: 2 },
+  ]);
+});
 
 // kubernetes/kubernetes#105610
 test('B1-17: kubectl apply knows ports by their number alone, and loses one of two', () => {

@@ -48,6 +48,18 @@ export function web(replicas: number, image = 'nginx:1', pod: object = {}) {
   };
 }
 
+/** Keeps the pods of `web` at half of the processors that they request. */
+export function autoscaler(minReplicas: number, maxReplicas: number) {
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
+  const resource = { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } };
+  return {
+    apiVersion: 'autoscaling/v2',
+    kind: 'HorizontalPodAutoscaler',
+    metadata: { name: 'web' },
+    spec: { scaleTargetRef, minReplicas, maxReplicas, metrics: [{ type: 'Resource', resource }] },
+  };
+}
+
 /** Everything without which an event would not have happened, by its causes alone. */
 export function upstream(events: readonly SimEvent[], { id, causes }: SimEvent): Set<number> {
   const open = [...causes];

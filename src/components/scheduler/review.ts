@@ -85,8 +85,7 @@ export function snapshotFrom(objects: readonly KubeObject[]): Snapshot {
     { objects: SortedMap.of(all(kind).map((one) => [keyOf(one), one])) },
   ]);
   const cache = cacheOf(all<Node>('Node'), placed);
-  const owners = [...all('StatefulSet'), ...all('ReplicationController')];
-  return { ...snapshotOf(cache, 0, nominated, Object.fromEntries(informers)), owners };
+  return snapshotOf(cache, 0, nominated, Object.fromEntries(informers));
 }
 
 export function schedulersIn({ entities }: ClusterWorld): SchedulerState[] {

@@ -203,6 +203,8 @@ export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
       | 'storageclasses'
       | 'csinodes'
       | 'services'
+      | 'statefulsets'
+      | 'replicationcontrollers'
       | 'replicasets',
       SortedMap<KubeObject>
     >
@@ -213,8 +215,6 @@ export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
   readonly start: number;
   /** A draw from 0 to 1: where preemption begins among the nodes that it may try. Absent = with the first. */
   readonly chance?: number;
-  /** StatefulSets and ReplicationControllers, which a dump may have and the API server here has not. */
-  readonly owners?: readonly KubeObject[];
   readonly nominated: readonly NominatedPod[];
 }
 

@@ -9,7 +9,6 @@ import {
   sourceOf,
 } from '../../../kube/autoscalers';
 import { nanosOf } from '../../../kube/quantity';
-import type { KubeObject } from '../../../kube/types';
 import {
   type Causes,
   each,

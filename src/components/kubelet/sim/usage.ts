@@ -7,6 +7,7 @@ import type {
   Cgroup,
   CpuUse,
   KubeletState,
+  Load,
   Machine,
   RuntimeContainer,
   RuntimePod,

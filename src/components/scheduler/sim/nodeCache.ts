@@ -27,6 +27,8 @@ export const LISTED: Readonly<
   csinodes: { apiVersion: 'storage.k8s.io/v1', kind: 'CSINode' },
   services: { apiVersion: 'v1', kind: 'Service' },
   replicasets: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
+  statefulsets: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
+  replicationcontrollers: { apiVersion: 'v1', kind: 'ReplicationController' },
 };
 
 /** undefined = the node has no such label. */

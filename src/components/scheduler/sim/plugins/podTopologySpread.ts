@@ -1,4 +1,3 @@
-import { keyOf } from '../../../../kube/api';
 import { matches, requirementsOf, withLabelKeys } from '../../../../kube/labelSelectors';
 import type {
   LabelSelector,
@@ -105,7 +104,7 @@ function ownConstraints({ metadata, spec }: Pod): readonly Constraint[] {
 }
 
 /** What its Services and its controller choose together (plugins/helper/spread.go, DefaultSelector). */
-function siblingsOf({ metadata }: Pod, { objects, owners = [] }: Snapshot): readonly Requirement[] {
+function siblingsOf({ metadata }: Pod, { objects }: Snapshot): readonly Requirement[] {
   const { namespace, labels, ownerReferences = [] } = metadata;
   // Each cache holds the kind of its name.
   const services = [...objects.services.values()] as Service[];
@@ -114,10 +113,9 @@ function siblingsOf({ metadata }: Pod, { objects, owners = [] }: Snapshot): read
     .map(({ spec }) => requirementsOf({ matchLabels: spec.selector ?? {} }))
     .filter((selector) => matches(selector, labels));
   const { kind, name } = ownerReferences.find((one) => one.controller === true) ?? {};
-  const owner =
-    kind === 'ReplicaSet'
-      ? objects.replicasets.get(`${namespace}/${name}`)
-      : owners.find((one) => one.kind === kind && keyOf(one) === `${namespace}/${name}`);
+  const owner = [objects.replicasets, objects.statefulsets, objects.replicationcontrollers]
+    .map((cache) => cache.get(`${namespace}/${name}`))
+    .find((one) => one?.kind === kind);
   // That of a ReplicationController is plain labels.
   const { selector = {} } =
     (owner as { spec?: { selector?: LabelSelector & Labels } } | undefined)?.spec ?? {};
