@@ -71,13 +71,22 @@ export function checkKube(written: object, document: RawDocument): Finding[] {
         ]
       : [],
   );
-  const names = namedEntities(clusterOf(cluster, document), []).map((id) =>
-    id.slice(id.indexOf('/') + 1),
-  );
+  const entities = namedEntities(clusterOf(cluster, document), []);
+  const names = entities.map((id) => id.slice(id.indexOf('/') + 1));
   const ofScheduler = faultsOfScheduler(cluster.scheduler, names).map(({ path, message, remedy }) =>
     finding(['cluster', 'scheduler', ...path], message, remedy),
   );
-  return [...ofNodes, ...ofScheduler];
+  const { mirrorOn, replicas } = cluster.controllers;
+  const ofMirrors = mirrorOn.flatMap((node, i) =>
+    i < replicas && mirrorOn.indexOf(node) === i && entities.includes(`kubelet/${node}`)
+      ? []
+      : finding(
+          ['cluster', 'controllers', 'mirrorOn', i],
+          `no mirror pod can stand on ${node}`,
+          'name nodes of the cluster, a different one for each copy',
+        ),
+  );
+  return [...ofNodes, ...ofScheduler, ...ofMirrors];
 }
 
 function misplaced(written: object, hasLab: boolean): Finding[] {

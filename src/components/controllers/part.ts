@@ -7,13 +7,16 @@ import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { flagsOf, type ManagerFlags } from './flags';
 import { viewControllers } from './observe';
 import { controllersProcess } from './sim/manager';
+import { asStaticPod } from './sim/staticPod';
 import type { ControllersState } from './types';
+
+const manager = asStaticPod(controllersProcess);
 
 /** kube-controller-manager, as the simulation knows it. */
 export const controllers: SimPart = {
   kinds: ['controllers'],
   // Whoever is founded here has this process's state.
-  reacting: () => () => controllersProcess as unknown as Component,
+  reacting: () => () => manager as unknown as Component,
   found: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({
       id: `controllers/${name}`,
@@ -41,6 +44,8 @@ function stateOf(name: string, kube: KubeSpec, seed: number): ControllersState {
     syncTime: kube.controllers.syncTime,
     flags: flagsOf({}, kube.release) as ManagerFlags, // the defaults are sound
     failure: null,
+    node: kube.controllers.mirrorOn[kube.controllers.names.indexOf(name)] ?? '',
+    formerStarts: 0,
     connection: connect(certificate('system:kube-controller-manager'), apiServersOf(kube)),
     election: candidate(name, 'kube-controller-manager'),
     recorder: recorder({ component: 'kube-controller-manager' }),

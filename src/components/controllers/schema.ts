@@ -2,7 +2,7 @@ import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import { changed, commandLineOf } from '../apiserver/commandLine';
 import { copiesOf } from '../spec';
-import { integer, span } from '../values';
+import { integer, name, span } from '../values';
 import { type CommandLine, MANAGER_FLAGS } from './commandLine';
 import type { ControllersSpec } from './types';
 
@@ -21,6 +21,7 @@ const controller = v.pipe(
 export const controllers = v.strictObject({
   replicas: v.optional(integer(1, 5), 1),
   flags: v.optional(commandLineOf(MANAGER_FLAGS), {}),
+  mirrorOn: v.optional(v.array(name), []),
   syncTime: v.optional(v.record(controller, span), {}),
 });
 

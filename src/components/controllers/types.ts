@@ -16,6 +16,8 @@ export interface ControllersSpec {
   /** Short names of its copies; one of them works, the others stand by. */
   readonly names: readonly string[];
   readonly line: CommandLine;
+  /** For each copy, the node whose kubelet shows it as a mirror pod. */
+  readonly mirrorOn: readonly string[];
   /** How long a worker holds a key before it looks and acts, by the names of controllers. */
   readonly syncTime: Readonly<Record<string, Micros>>;
 }
@@ -23,6 +25,10 @@ export interface ControllersSpec {
 export interface ControllersState extends Failing, Pick<ControllersSpec, 'line' | 'syncTime'> {
   /** What it has made of its command line when it started. */
   readonly flags: ManagerFlags;
+  /** Where its mirror pod stands; '' = it has none. */
+  readonly node: string;
+  /** Starts under earlier command lines: they are no restarts of this pod. */
+  readonly formerStarts: number;
   readonly name: string;
   readonly release: Release;
   readonly connection: Connection;
@@ -88,6 +94,7 @@ export interface Heard {
   readonly asked: number;
   readonly at: Micros;
   readonly answer: Answer;
+  readonly caches: Caches;
 }
 
 /** As a bystander sees it. */

@@ -6,6 +6,7 @@ import type { Recorder } from '../../kube/client/recorder';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type {
+  ContainerStatus,
   KubeObject,
   Labels,
   Lease,
@@ -90,7 +91,22 @@ export interface CpuUse {
   readonly wanted: number;
 }
 
+/** A file of /etc/kubernetes/manifests, and how its one container does. */
+export interface StaticPod {
+  readonly type: 'StaticPod';
+  readonly manifest: {
+    readonly metadata: {
+      readonly name: string;
+      readonly namespace: string;
+      readonly labels: object;
+    };
+    readonly spec: object;
+  };
+  readonly container: ContainerStatus;
+}
+
 export interface KubeletState extends ProcessState {
+  readonly staticPod?: StaticPod;
   readonly spec: KubeletSpec;
   readonly release: Release;
   /** Of the machine, and the first three numbers of its pods' addresses: `10.244.1`. */

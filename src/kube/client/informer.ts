@@ -40,8 +40,8 @@ export const reflectorChart = chart<unknown, ReflectorEvent>(
       listing: { on: { LISTED: 'watching', FAILED: 'waiting' } },
       watching: {
         on: {
-          // Too old a version: everything has to be listed anew.
-          EXPIRED: 'listing',
+          // Too old a version: everything has to be listed anew, after the usual pause.
+          EXPIRED: 'waiting',
           // The server closes each watch after some minutes: it goes on from the version that was heard last.
           ENDED: { target: 'watching', reenter: true },
           FAILED: 'waiting',
@@ -199,7 +199,12 @@ function hearListing<S extends Connected>(turn: Turn<S>, answer: Answer): readon
   const informer = informerOf(turn, name);
   const isWatching = informer.chart.value === 'watching';
   if (answer.error !== '') {
-    if (answer.code === 410) expire(turn, name);
+    // The server has not got that version any more, or not yet (isExpiredError, isTooLargeResourceVersionError).
+    const isUnavailable =
+      answer.code === 410 || answer.error.includes('Too large resource version');
+    if (!isWatching && isUnavailable && answer.request.path.includes('resourceVersion='))
+      list(turn, name, NEWEST);
+    else if (isWatching && answer.code === 410) expire(turn, name);
     else fail(turn, name, answer.error);
     return [];
   }
@@ -257,6 +262,7 @@ function hearStream<S extends Connected>(
   for (const event of events) {
     if (event.type === 'ERROR') {
       hangUp(turn, id);
+      setInformer(turn, name, { ...informer, objects, version });
       // `object` is a Status then; 410 is the one that every client must expect.
       const status = event.object as unknown as Status;
       if (status.code === 410) expire(turn, name);
@@ -305,19 +311,27 @@ function applied(
 
 function expire<S extends Connected>(turn: Turn<S>, name: string): void {
   note(turn, 'relist', { informer: name, version: informerOf(turn, name).version });
-  tell(turn, name, 'EXPIRED');
-  list(turn, name, NEWEST);
+  backOff(turn, name, 'EXPIRED');
 }
 
 function fail<S extends Connected>(turn: Turn<S>, name: string, error: string): void {
+  note(turn, 'listFailed', { informer: name, error, after: backOff(turn, name, 'FAILED') });
+}
+
+/** Gives the pause before the next list. */
+function backOff<S extends Connected>(
+  turn: Turn<S>,
+  name: string,
+  why: 'EXPIRED' | 'FAILED',
+): number {
   const informer = informerOf(turn, name);
   setInformer(turn, name, { ...informer, failures: informer.failures + 1, stream: '' });
-  tell(turn, name, 'FAILED');
+  tell(turn, name, why);
   const wait = Math.min(BACKOFF.first * 2 ** informer.failures, BACKOFF.most);
   const after = Math.round(wait * (1 + luck(turn, name)));
-  note(turn, 'listFailed', { informer: name, error, after });
   const body: RelistBody = { type: 'RELIST', informer: name };
   wake(turn, `relist/${name}`, after, body);
+  return after;
 }
 
 function retry<S extends Connected>(turn: Turn<S>, name: string): void {

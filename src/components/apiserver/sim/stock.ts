@@ -1,11 +1,11 @@
 import { wake } from '../../../kube/daemon';
+import { isSince } from '../../../kube/release';
 import { timestamp } from '../../../kube/time';
 import type { KubeObject } from '../../../kube/types';
 import type { TxnResponse } from '../../etcd/mvcc/types';
 import { KINDS } from '../kinds';
 import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
 import type { Kind } from '../kinds/kind';
-import type { ApiServerState } from '../types';
 import { BOOTSTRAP_POLICY, reconciled } from './access/bootstrapRoles';
 import { builtInApiServices } from './aggregator';
 import { drawUid } from './draws';
@@ -20,6 +20,8 @@ import { registryKey } from './reading';
 interface Stock {
   /** Complete, but for uid, time and generation. */
   readonly objects: readonly Wanted[];
+  /** Its uid comes from a stream of its own, so the names that lessons and links hold do not depend on it. */
+  readonly drawsApart?: boolean;
   /** What becomes of one that somebody has changed; the same object = it stays. */
   mended?(found: KubeObject, wanted: Wanted): KubeObject;
 }
@@ -29,14 +31,30 @@ interface Wanted {
 }
 
 /** Asked at each start, and each minute while `isServing`. */
-function stocksOf({ options, isServing, epoch }: ApiServerState): readonly Stock[] {
+function stocksOf({
+  state: { options, isServing, epoch, release },
+  now,
+}: ServerTurn): readonly Stock[] {
   // Roles are seen to only at a start: a binding that is deleted stays away until the next.
   const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
   return [
     { objects: hasRoles ? BOOTSTRAP_POLICY : [], mended: reconciled },
     { objects: FLOW_OBJECTS, mended: keptUp },
     { objects: isServing ? [] : builtInApiServices(epoch) },
+    {
+      objects: isSince(release, 27) ? [tokenTracking(timestamp(epoch, now))] : [],
+      drawsApart: true,
+    },
   ];
+}
+
+/** Since when the use of old token Secrets is noted (pkg/controlplane/controller/legacytokentracking). */
+function tokenTracking(now: string) {
+  const metadata = {
+    name: 'kube-apiserver-legacy-service-account-token-tracking',
+    namespace: 'kube-system',
+  };
+  return { kind: 'ConfigMap', metadata, data: { since: now.slice(0, 10) } };
 }
 
 /** etcd's --max-txn-ops. */
@@ -47,7 +65,7 @@ export function stockUp(turn: ServerTurn): void {
   const { stocking, cache, etcd } = turn.state;
   if (typeof stocking !== 'number' || !cache.isReady || cache.revision < stocking) return;
   if (etcd.calls.some(({ what }) => what === 'stock')) return;
-  const writes = stocksOf(turn.state).flatMap((stock) => writesFor(turn, stock));
+  const writes = stocksOf(turn).flatMap((stock) => writesFor(turn, stock));
   if (writes.length === 0) turn.state = { ...turn.state, stocking: 'done' };
   while (writes.length > 0) {
     const some = writes.splice(0, AT_ONCE);
@@ -57,7 +75,7 @@ export function stockUp(turn: ServerTurn): void {
   }
 }
 
-function writesFor(turn: ServerTurn, { objects, mended }: Stock) {
+function writesFor(turn: ServerTurn, { objects, mended, drawsApart }: Stock) {
   const creationTimestamp = timestamp(turn.state.epoch, turn.now);
   return objects.flatMap((wanted) => {
     const kind = KINDS.find((one) => one.kind === wanted.kind) as Kind; // it stocks what it serves
@@ -69,7 +87,7 @@ function writesFor(turn: ServerTurn, { objects, mended }: Stock) {
     }
     const metadata = {
       ...wanted.metadata,
-      uid: drawUid(turn),
+      uid: drawUid(drawsApart ? { ...turn, self: key } : turn),
       creationTimestamp,
       resourceVersion: '',
       ...(kind.renewed !== null && { generation: 1 }),

@@ -1,7 +1,7 @@
 import { assert } from '../../../kernel/assert';
 import { drawFraction } from '../../../kernel/draw';
 import { SortedMap } from '../../../kernel/sortedMap';
-import type { Body, Component, EventId } from '../../../kernel/types';
+import type { Body, EventId } from '../../../kernel/types';
 import { type Answer, closeConnection, reconnected } from '../../../kube/client/apiClient';
 import { type Change, follow, listen } from '../../../kube/client/informer';
 import {
@@ -14,7 +14,6 @@ import {
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
-import { changed, type FlagChanges } from '../../apiserver/commandLine';
 import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
@@ -38,6 +37,7 @@ import {
   begin,
   type Controller,
   type ControllerBody,
+  cachesIn,
   type Desk,
   enqueue,
   hearSync,
@@ -85,17 +85,7 @@ const MOST_WORKERS = 500;
 type ManagerTurn = Turn<ControllersState>;
 
 /** kube-controller-manager: its controllers make what there is into what is wanted. */
-export const controllersProcess: Component<ControllersState> = {
-  react(state, event) {
-    if (event.body.type !== 'FLAGS') return living.react(state, event);
-    const line = changed(state.line, (event.body as Body & { readonly set: FlagChanges }).set);
-    // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
-    const replaced = { ...state, line, failure: null, status: 'running' } as const;
-    return living.react(replaced, { ...event, body: { type: 'EXIT' } });
-  },
-};
-
-const living = processOf<ControllersState>({
+export const controllersProcess = processOf<ControllersState>({
   fresh: (state) => ({
     ...state,
     connection: reconnected(state.connection),
@@ -264,8 +254,7 @@ class OwnDesk implements Desk {
     return this.turn.state.flags;
   }
   get caches() {
-    const { connection, controlled } = this.turn.state;
-    return { informers: connection.informers, controlled };
+    return cachesIn(this.turn);
   }
   get memory() {
     return stateOf(this.turn, this.name).memory;

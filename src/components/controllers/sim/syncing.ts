@@ -97,6 +97,8 @@ export interface Desk<M = unknown> extends Surroundings {
 /** What it can do in a sync. Caches and memory are those of its beginning. */
 export interface Job<M = unknown> extends Desk<M> {
   readonly key: string;
+  /** The caches as they were at its last answer, for a sync that looks a second time. */
+  readonly newest: Caches;
   /** An Event about an object, in the controller's name. */
   report(
     about: KubeObject | ObjectReference,
@@ -208,6 +210,10 @@ export function stateOf(turn: ManagerTurn, name: string): ControllerState {
   return found;
 }
 
+export function cachesIn({ state: { connection, controlled } }: ManagerTurn): Caches {
+  return { informers: connection.informers, controlled };
+}
+
 export function setState(turn: ManagerTurn, name: string, change: Partial<ControllerState>): void {
   const { controllers } = turn.state;
   const next = { ...stateOf(turn, name), ...change };
@@ -279,9 +285,7 @@ export function begin(turn: ManagerTurn, controller: Controller): void {
   const { name } = controller;
   const { syncing } = workerOf(turn, name, worker);
   assert(syncing !== null, 'a worker begins with a key');
-  const { connection, controlled } = turn.state;
-  const caches = { informers: connection.informers, controlled };
-  const known = { at: turn.now, caches, memory: stateOf(turn, name).memory };
+  const known = { at: turn.now, caches: cachesIn(turn), memory: stateOf(turn, name).memory };
   const run = new Run(turn, controller, worker, { ...syncing, known, heard: [] });
   run.begin(true);
   settle(turn, run);
@@ -294,7 +298,7 @@ export function hearSync(turn: ManagerTurn, controller: Controller, answer: Answ
   // The sync may have failed before: this was still on its way.
   if (syncing?.number !== number) return;
   const run = Run.at(turn, controller, worker, syncing);
-  run.hear({ asked, at: turn.now, answer }, true);
+  run.hear({ asked, at: turn.now, answer, caches: cachesIn(turn) }, true);
   settle(turn, run);
 }
 
@@ -463,6 +467,9 @@ class Run implements Job {
   }
   get caches(): Caches {
     return this.known.caches;
+  }
+  get newest(): Caches {
+    return (this.syncing.heard.at(-1) ?? this.known).caches;
   }
   get memory(): unknown {
     return this.known.memory;

@@ -6,12 +6,13 @@ import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { note, processOf } from '../../../kube/daemon';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
-import type { KillContainerBody, KubeletState, PodWorker } from '../types';
+import type { KillContainerBody, KubeletState, PodWorker, StaticPod } from '../types';
 import { hearFetched } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
 import { booted, killing } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, say, setMachine, setRuntime, workerOf } from './kubeletTurn';
+import { hearMirror, isMirror, tendMirror } from './mirrorPod';
 import { refusalOf } from './nodeAdmission';
 import { hearNode, NEW_NODE, startNode, tendNode, tickNode } from './nodeStatus';
 import { answerCall, beginAsking, hearAsking } from './podTalk';
@@ -25,8 +26,15 @@ import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './status
  */
 export const kubeletProcess: Component<KubeletState> = {
   react: (state, event) =>
-    event.body.type === 'PodCall' ? [state, answerCall(state, event)] : living.react(state, event),
+    event.body.type === 'PodCall'
+      ? [state, answerCall(state, event)]
+      : living.react(withFiles(state, event.body), event),
 };
+
+/** They change whether or not the process runs. */
+function withFiles(state: KubeletState, body: { readonly type: string }): KubeletState {
+  return body.type === 'StaticPod' ? { ...state, staticPod: body as StaticPod } : state;
+}
 
 const living = processOf<KubeletState>({
   fresh: (state) => ({
@@ -65,6 +73,7 @@ function hear(turn: KubeletTurn): void {
   else if (body.type === 'PROBE') {
     if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(turn);
+  else if (body.type === 'StaticPod' || body.type === 'MIRROR') tendMirror(turn);
   else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
   else if (!tickNode(turn, body.type) && !hearAsking(turn)) hearApi(turn);
 }
@@ -74,12 +83,18 @@ function hearApi(turn: KubeletTurn): void {
   const news = listen(turn);
   if (news === null) return;
   for (const answer of news.answers)
-    if (!hearStatus(turn, answer) && !hearNode(turn, answer) && !hearFetched(turn, answer))
+    if (
+      !hearStatus(turn, answer) &&
+      !hearNode(turn, answer) &&
+      !hearFetched(turn, answer) &&
+      !hearMirror(turn, answer)
+    )
       hearRecorder(turn, answer);
   const pods = news.changes.filter(({ informer }) => informer === 'pods') as Change<Pod>[];
   if (news.changes.some(({ informer }) => informer === 'nodes')) tendNode(turn);
   for (const change of pods.sort(byAge)) hearPod(turn, change);
   if (!hadPods && hasSynced(turn, 'pods')) removeOrphans(turn);
+  if (!hadPods || news.changes.length > 0) tendMirror(turn);
   // A kubelet takes no pods before it has asked for its node.
   if (hasSynced(turn, 'nodes') && turn.state.connection.informers.pods === undefined) {
     const query = `fieldSelector=spec.nodeName%3D${turn.state.spec.name}`;
@@ -99,9 +114,9 @@ function byAge({ object: a }: Change<Pod>, { object: b }: Change<Pod>): number {
 
 function hearPod(turn: KubeletTurn, { type, object, before }: Change<Pod>): void {
   const { uid } = object.metadata;
-  if (before !== null && (type === 'deleted' || before.metadata.uid !== uid))
+  if (before !== null && !isMirror(before) && (type === 'deleted' || before.metadata.uid !== uid))
     forgetPod(turn, before.metadata.uid);
-  if (type === 'deleted') return;
+  if (type === 'deleted' || isMirror(object)) return;
   const worker = workerOf(turn, uid);
   if (worker === null) {
     takePod(turn, object);

@@ -113,6 +113,7 @@ function hearOwned({ type, object, before }: Change, desk: Desk<Memory>): void {
 }
 
 function hearPod(change: Change<Pod>, desk: Desk<Memory>): void {
+  if (change.before === change.object) return; // a resync
   hearOwned(change, desk);
   const { type, object: pod, before } = change;
   const set = setOf(pod, desk);
@@ -151,8 +152,21 @@ function* sync(job: Job<Memory>): Sync {
   const survey = { set, hash, posts, now: job.now, epoch: job.epoch };
   const mayAct = isSatisfied(job.memory.expected, key, job.now);
   const error = mayAct ? yield* carryOut(job, survey, planOf(job, survey)) : '';
-  const status = statusOf(survey, mayAct ? generation : set.status?.observedGeneration);
-  yield* writeStatus(set, status);
+  // It looks at its cache again, which may know some of the new pods by now (updateDaemonSetStatus).
+  const since = controlledBy(job.newest, 'pods', uid).filter(({ metadata }) =>
+    selects(set.spec.selector, metadata.labels),
+  );
+  const adopted = pods.filter((pod) => {
+    const now = known(job.newest, 'pods', keyOf(pod));
+    return now !== null && controllerOf(now) === null;
+  });
+  const counted =
+    job.newest === caches ? posts : postsOf(set, allKnown(caches, 'nodes'), [...since, ...adopted]);
+  const status = statusOf(
+    { ...survey, posts: counted, now: job.now },
+    mayAct ? generation : set.status?.observedGeneration,
+  );
+  yield* writeStatus(set, status, mayAct);
   if (error !== '') yield* fail(error);
   if (mayAct) yield* discard(beyondLimit(set, old, pods));
   const { minReadySeconds = 0 } = set.spec;
@@ -269,10 +283,17 @@ function* carryOut(job: Job<Memory>, survey: Survey, plan: Plan): Sync<string> {
 }
 
 /** Who was too late looks once more what there is now (StatusUpdateRetries). */
-function* writeStatus(set: DaemonSet, status: DaemonSet['status']): Sync {
+function* writeStatus(set: DaemonSet, status: DaemonSet['status'], hasActed = false): Sync {
   if (isSameJson(set.status, status)) return;
   const write = (one: DaemonSet) => ask(updating('daemonsets', one, 'status'));
   if ((yield* write({ ...set, status })).error === '') return;
   const live = yield* must<DaemonSet>(yield* ask(getting('daemonsets', keyOf(set))));
-  yield* must(yield* write({ ...live, status }));
+  // An old cache must not take back which generation was acted on.
+  const { observedGeneration } = hasActed ? status : live.status;
+  yield* must(
+    yield* write({
+      ...live,
+      status: { ...status, ...(observedGeneration !== undefined && { observedGeneration }) },
+    }),
+  );
 }
