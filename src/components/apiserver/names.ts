@@ -21,6 +21,8 @@ export const apiserverNames: Names = {
     'PodReply',
     'Scrape',
     'Scraped',
+    'StaticPod',
+    'relist',
     'replied',
     'audited',
     'enqueued',
