@@ -198,7 +198,7 @@ it(
   'a rolling update arrives whatever dies, freezes, lags, comes twice or is cut off on its way',
   () => {
     const faults = fc.array(fault, { minLength: 1, maxLength: 10 });
-    fc.assert(fc.property(fc.nat(1_000), faults, arrive), { numRuns: RUNS });
+    fc.assert(fc.property(fc.nat(1_000), faults, (seed, all) => arrive(seed, all)), { numRuns: RUNS });
   },
   PATIENCE,
 );

@@ -96,6 +96,8 @@ import { desiredReplicas, type Measured } from './autoscaler';
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
+  | 'podName'
+  | 'ordinal'
   | 'pod'
   | 'includeTerminating'
   | 'max'
