@@ -55,10 +55,6 @@ const IDLE = {
       'a real one makes pods, as a ReplicaSet does here',
       '실제로는 여기의 ReplicaSet처럼 파드를 만들어요',
     ],
-    Job: [
-      'a real one runs pods until enough have succeeded',
-      '실제로는 필요한 만큼 성공할 때까지 파드를 실행해요',
-    ],
     CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
     HorizontalPodAutoscaler: [
       'a real one changes the number of replicas with the load',
@@ -369,7 +365,7 @@ export function unmodelledOf(
     [...leavesOf(object, [])].flatMap(([path, value]) => {
       const field = [object.kind, ...path]
         .join('.')
-        .replace(/^(Deployment|ReplicaSet|DaemonSet)\.spec\.template\b/, 'Pod');
+        .replace(/^(Job|Deployment|ReplicaSet|DaemonSet)\.spec\.template\b/, 'Pod');
       const list = path.findIndex((key) => key === 'containers' || key === 'initContainers');
       const holder = valueAt(
         object,

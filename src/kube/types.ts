@@ -340,7 +340,7 @@ export interface ContainerState {
 }
 
 export interface PodTemplate {
-  readonly metadata?: { readonly labels?: Labels; readonly annotations?: Labels };
+  readonly metadata?: Pick<ObjectMeta, 'labels' | 'annotations' | 'finalizers'>;
   readonly spec: PodSpec;
 }
 export interface ReplicaSet extends KubeObject {

@@ -17,6 +17,9 @@ const TOLD: readonly (readonly [
   ['leaseLost', 'error', (_, who) => `${who} has lost its lease`],
   ['elected', 'role', (_, who) => `${who} leads`],
   ['scaled', 'decision', ({ replicaSet, from, to }) => `${replicaSet} ${from}→${to}`],
+  ['jobPodsMissing', 'decision', ({ job, count }) => `${nameOf(job)} +${count} pods`],
+  ['jobPodsDismissed', 'decision', ({ job, count }) => `${nameOf(job)} −${count} pods`],
+  ['jobEnded', 'decision', ({ job, as }) => `${nameOf(job)} ${as}`],
   ['tooFewReplicas', 'decision', ({ replicaSet, count }) => `${nameOf(replicaSet)} +${count} pods`],
   [
     'tooManyReplicas',

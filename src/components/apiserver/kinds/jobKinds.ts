@@ -1,8 +1,9 @@
 import { canonicalJson, isSameJson } from '../../../kernel/json';
 import { readSchedule } from '../../../kube/cron';
+import type { FailureRule, BatchJob as Job, JobSpec } from '../../../kube/jobs';
 import { selects } from '../../../kube/labelSelectors';
 import { ageOf, sinceStart } from '../../../kube/time';
-import type { Condition, KubeObject, LabelSelector, PodTemplate } from '../../../kube/types';
+import type { KubeObject, PodTemplate } from '../../../kube/types';
 import {
   atLeastZero,
   type Causes,
@@ -36,36 +37,6 @@ const COUNTS = [
   'backoffLimitPerIndex',
   'maxFailedIndexes',
 ] as const;
-
-interface JobSpec extends Readonly<Partial<Record<(typeof COUNTS)[number], number>>> {
-  readonly template: PodTemplate;
-  readonly selector?: LabelSelector;
-  readonly manualSelector?: boolean;
-  readonly completionMode?: string;
-  readonly suspend?: boolean;
-  readonly managedBy?: string;
-  readonly podReplacementPolicy?: string;
-  readonly podFailurePolicy?: { readonly rules: readonly FailureRule[] };
-  readonly successPolicy?: object;
-}
-interface FailureRule {
-  readonly action: string;
-  readonly onExitCodes?: {
-    readonly containerName?: string;
-    readonly operator: string;
-    readonly values: readonly number[];
-  };
-  readonly onPodConditions?: readonly { readonly type: string; readonly status: string }[];
-}
-interface Job extends KubeObject {
-  readonly spec: JobSpec;
-  readonly status: {
-    readonly succeeded?: number;
-    readonly startTime?: string;
-    readonly completionTime?: string;
-    readonly conditions?: readonly Condition[];
-  };
-}
 
 const ALSO_IN_TEMPLATES = {
   template: templateDefaults,

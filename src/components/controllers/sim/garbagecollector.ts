@@ -59,6 +59,7 @@ const ORPHAN = 'orphan';
 
 /** Owners that the cluster's own programs name; for all others it asks discovery. */
 const USUAL: Graph['mapped'] = {
+  'batch/v1/Job': { ...RESOURCES.jobs, isNamespaced: true },
   'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
   'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
   'v1/Service': { ...RESOURCES.services, isNamespaced: true },

@@ -25,6 +25,7 @@ import { endpointSliceController } from './endpoints/slices';
 import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector, tendMonitors } from './garbagecollector';
+import { jobController } from './job';
 import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
@@ -49,12 +50,15 @@ import {
   stateOf,
 } from './syncing';
 import { taintEvictionController } from './tainteviction';
+import { ttlAfterFinishedController } from './ttlafterfinished';
 
 /** All that run. A new one is a file or a folder beside this one, and a line here. */
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
   daemonSetController,
+  jobController,
+  ttlAfterFinishedController,
   nodeLifecycleController,
   taintEvictionController,
   garbageCollector,

@@ -3,6 +3,7 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
+import type { BatchJob } from '../../../kube/jobs';
 import { selects } from '../../../kube/labelSelectors';
 import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
@@ -34,6 +35,7 @@ interface Kinds {
   readonly deployments: Deployment;
   readonly daemonsets: DaemonSet;
   readonly controllerrevisions: ControllerRevision;
+  readonly jobs: BatchJob;
   readonly nodes: Node;
   readonly services: Service;
   readonly endpoints: Endpoints;
@@ -58,6 +60,7 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
   daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
   controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
+  jobs: { apiVersion: 'batch/v1', resource: 'jobs' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
   services: { apiVersion: 'v1', resource: 'services' },
   endpoints: { apiVersion: 'v1', resource: 'endpoints' },
@@ -172,7 +175,7 @@ type Selecting = KubeObject & { readonly spec: { readonly selector: LabelSelecto
 
 /**
  * Which of these objects an owner controls, after it has taken those that nobody has and that its selector chooses,
- * and has let go of those that it does not choose any more.
+ * and has let go of those that it does not choose any more. `finalizers` come and go with its control.
  */
 export function* claim<O extends KubeObject>(
   job: Pick<Job, 'note'>,
@@ -180,6 +183,7 @@ export function* claim<O extends KubeObject>(
   owner: Selecting,
   ownerCache: Cache,
   candidates: readonly O[],
+  finalizers?: readonly string[],
 ): Sync<O[]> {
   const claimed: O[] = [];
   const errors: string[] = [];
@@ -195,7 +199,9 @@ export function* claim<O extends KubeObject>(
     }
     if (isEnding) continue;
     if (controller !== null) {
-      const { code, error } = yield* ask(patching(cache, object, releaseOf(object, owner)));
+      const { code, error } = yield* ask(
+        patching(cache, object, releaseOf(object, owner, finalizers)),
+      );
       // It has gone, or it has no owner any more: that is what was wanted.
       if (error !== '' && code !== 404 && code !== 422) errors.push(error);
       continue;
@@ -207,7 +213,11 @@ export function* claim<O extends KubeObject>(
       errors.push(`can't adopt ${object.kind} ${keyOf(object)} (${uid}): ${mayAdopt}`);
       continue;
     }
-    const metadata = { uid, ownerReferences: [referenceOf(owner)] };
+    const metadata = {
+      uid,
+      ownerReferences: [referenceOf(owner)],
+      ...(finalizers && { finalizers }),
+    };
     const adopted = yield* ask(patching(cache, object, { metadata }));
     if (adopted.error === '') {
       job.note('adopted', { object: keyOf(object), owner: keyOf(owner) });
@@ -218,9 +228,14 @@ export function* claim<O extends KubeObject>(
   return claimed;
 }
 
-function releaseOf({ metadata }: KubeObject, owner: KubeObject): object {
+function releaseOf(
+  { metadata }: KubeObject,
+  owner: KubeObject,
+  finalizers?: readonly string[],
+): object {
   const gone = { $patch: 'delete', uid: owner.metadata.uid };
-  return { metadata: { uid: metadata.uid, ownerReferences: [gone] } };
+  const off = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers };
+  return { metadata: { uid: metadata.uid, ownerReferences: [gone], ...off } };
 }
 
 /** The cache may not know yet that an owner goes, and it would take things with it: only the server can tell. */

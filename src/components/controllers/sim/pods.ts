@@ -52,6 +52,7 @@ export function* createPod(
   job: Pick<Job, 'report'>,
   owner: KubeObject,
   { metadata = {}, spec }: PodTemplate,
+  more: Partial<Pod['metadata']> = {},
 ): Sync<string> {
   const { namespace, name } = owner.metadata;
   const { labels, annotations } = metadata;
@@ -63,6 +64,7 @@ export function* createPod(
       ...(labels !== undefined && { labels }),
       ...(annotations !== undefined && { annotations }),
       ownerReferences: [referenceOf(owner)],
+      ...more,
     },
     spec,
   };

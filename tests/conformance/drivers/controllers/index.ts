@@ -1,8 +1,11 @@
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
 import { FUNCTIONS } from './functions';
+import { JOB_FUNCTIONS } from './jobs';
 import { CONTROLLERS, type ReconcileCase, reconcile } from './reconcile';
 import { recordedDriver } from './recorded';
+
+const ALL: Readonly<Record<string, (given: never) => unknown>> = { ...FUNCTIONS, ...JOB_FUNCTIONS };
 
 interface ControllerCase {
   readonly kind: 'function' | 'reconcile';
@@ -24,12 +27,12 @@ const casesDriver: Driver = Object.assign(
     const { kind, fn = '', in: given, out } = testCase as unknown as ControllerCase;
     const { baseline } = file as { readonly baseline: string };
     if (kind === 'reconcile') return reconcile(testCase as unknown as ReconcileCase, baseline);
-    return differ(fn, out, alike(out, FUNCTIONS[fn]?.(given as never)));
+    return differ(fn, out, alike(out, ALL[fn]?.(given as never)));
   },
   {
     lacks: (testCase: Record<string, unknown>) => {
       const { kind, controller, fn = '' } = testCase as unknown as ControllerCase;
-      if (kind === 'function') return fn in FUNCTIONS ? '' : fn;
+      if (kind === 'function') return fn in ALL ? '' : fn;
       return controller in CONTROLLERS ? '' : controller;
     },
   },

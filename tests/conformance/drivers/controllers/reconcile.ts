@@ -71,6 +71,7 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   endpoints: ['endpoints-controller'],
   endpointslice: ['endpointslice-controller'],
   garbagecollector: ['garbage-collector-controller'],
+  job: ['job-controller'],
   namespace: ['namespace-controller'],
   // They were one until 1.29, and cases ask what becomes of the pods.
   'node-lifecycle': ['node-lifecycle-controller', 'taint-eviction-controller'],

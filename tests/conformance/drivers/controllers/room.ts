@@ -31,6 +31,7 @@ const BEAT = 10;
 const CACHES: Readonly<Record<string, string>> = {
   'daemonset-controller': 'daemonsets',
   'deployment-controller': 'deployments',
+  'job-controller': 'jobs',
   'replicaset-controller': 'replicasets',
 };
 const NOBODYS = new Set(['Event', 'Lease', 'ControllerRevision']);

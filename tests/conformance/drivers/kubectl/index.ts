@@ -11,7 +11,6 @@ const KINDS = new Set(SERVED.map(({ kind }) => kind));
 const OTHER_KINDS: Readonly<Record<string, string>> = {
   CronJob: 'cronjobs?|cj',
   HorizontalPodAutoscaler: 'hpa|autoscale',
-  Job: 'jobs?',
   StatefulSet: 'sts|statefulsets?',
 };
 
@@ -20,8 +19,6 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   // Whatever is answered without a kubelet is compared.
   'logs and exec': /^kubectl (?:logs|exec|attach|port-forward|top|cp) .*\n.*\n./,
   'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
-  // Its pods are listed with others.
-  'Job ': /\bonce-\w{5} |job-name/,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
 
@@ -29,7 +26,7 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 const NO_KUBELET = /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/;
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
-const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'Job', 'StatefulSet']);
+const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob', 'StatefulSet']);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events|controllerrevisions)\b/;
 
@@ -51,11 +48,7 @@ function missingIn({
   for (const [kind, names] of Object.entries(OTHER_KINDS))
     if (new RegExp(`kubectl [^|]*(?<=[ ,])(?:${names})(?=[ ,/.]|$)`).test(run)) return kind;
   const all = [run, wait, stdout, stderr, ...meanwhile.map((one) => one.run)].join('\n');
-  return (
-    Object.entries(PARTS)
-      .find(([, form]) => form.test(all))?.[0]
-      .trim() ?? ''
-  );
+  return Object.entries(PARTS).find(([, form]) => form.test(all))?.[0] ?? '';
 }
 
 interface Recording {

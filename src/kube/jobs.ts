@@ -1,0 +1,69 @@
+import type { Condition, KubeObject, LabelSelector, PodTemplate } from './types';
+
+/** A Job of batch/v1. */
+export interface BatchJob extends KubeObject {
+  readonly spec: JobSpec;
+  readonly status: JobStatus;
+}
+export interface JobSpec {
+  readonly template: PodTemplate;
+  readonly selector: LabelSelector;
+  readonly manualSelector?: boolean;
+  readonly parallelism?: number;
+  readonly completions?: number;
+  readonly completionMode?: string;
+  readonly activeDeadlineSeconds?: number;
+  readonly ttlSecondsAfterFinished?: number;
+  readonly backoffLimit?: number;
+  readonly backoffLimitPerIndex?: number;
+  readonly maxFailedIndexes?: number;
+  readonly suspend?: boolean;
+  readonly managedBy?: string;
+  readonly podReplacementPolicy?: string;
+  readonly podFailurePolicy?: { readonly rules: readonly FailureRule[] };
+  readonly successPolicy?: {
+    readonly rules?: readonly {
+      readonly succeededIndexes?: string;
+      readonly succeededCount?: number;
+    }[];
+  };
+}
+export interface FailureRule {
+  readonly action: string;
+  readonly onExitCodes?: {
+    readonly containerName?: string;
+    readonly operator: string;
+    readonly values: readonly number[];
+  };
+  readonly onPodConditions?: readonly { readonly type: string; readonly status: string }[];
+}
+export interface JobStatus {
+  readonly active?: number;
+  readonly ready?: number;
+  readonly terminating?: number;
+  readonly succeeded?: number;
+  readonly failed?: number;
+  /** Uids of pods that have ended and are in neither number yet. */
+  readonly uncountedTerminatedPods?: {
+    readonly succeeded?: readonly string[];
+    readonly failed?: readonly string[];
+  };
+  /** `0,2-5`. */
+  readonly completedIndexes?: string;
+  readonly failedIndexes?: string;
+  readonly startTime?: string;
+  readonly completionTime?: string;
+  readonly conditions?: readonly (Condition & { readonly lastProbeTime?: string })[];
+}
+
+/** The first of its conditions that is of one of these types, and true. */
+export function holding({ status }: BatchJob, ...types: readonly string[]): Condition | null {
+  return (
+    status.conditions?.find((one) => one.status === 'True' && types.includes(one.type)) ?? null
+  );
+}
+
+/** How it has ended; null = not yet. */
+export function endOf(job: BatchJob): Condition | null {
+  return holding(job, 'Complete', 'Failed');
+}
