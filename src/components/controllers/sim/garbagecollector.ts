@@ -73,7 +73,7 @@ function mappingOf({ mapped }: Graph, { apiVersion, kind }: OwnerReference): Map
   return USUAL[name] ?? mapped[name];
 }
 
-/** The cache that controllers share, or else a monitor, which is one of its own: `jobs.v1.batch`. */
+/** The cache that controllers share, or else a monitor, which is one of its own: `roles.v1.rbac.authorization.k8s.io`. */
 function cacheFor({ apiVersion, resource }: Resource): string {
   const shared = RESOURCES[resource as Cache];
   if (shared?.apiVersion === apiVersion && shared.namespace === undefined) return resource;

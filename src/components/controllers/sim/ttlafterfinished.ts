@@ -9,7 +9,7 @@ import { ask, controller, type Desk, type Job, must } from './syncing';
 /** Deletes a Job, pods first, `ttlSecondsAfterFinished` after its end (pkg/controller/ttlafterfinished). */
 export const ttlAfterFinishedController = controller<null>({
   name: 'ttl-after-finished-controller',
-  workers: 5,
+  workers: 'concurrent-ttl-after-finished-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
   hears: {

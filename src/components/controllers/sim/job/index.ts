@@ -69,7 +69,7 @@ type Work = Job<Memory>;
 /** Runs pods until enough have succeeded or too many have failed, and counts each once (pkg/controller/job). */
 export const jobController = controller<Memory>({
   name: 'job-controller',
-  workers: 5,
+  workers: 'concurrent-job-syncs',
   retries: Number.POSITIVE_INFINITY,
   // DefaultJobApiBackOff, MaxJobApiBackOff.
   limiter: { type: 'itemExponential', base: SECOND, max: 60 * SECOND },
