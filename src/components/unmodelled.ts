@@ -47,9 +47,6 @@ const IDLE = {
     ],
   },
   withoutController: {
-    Job: [
-      'a real one runs pods until enough have succeeded',
-      '실제로는 필요한 만큼 성공할 때까지 파드를 실행해요',
     ],
     CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
   },
@@ -381,7 +378,7 @@ export function unmodelledOf(
       const field = [object.kind, ...path]
         .join('.')
         .replace(
-          /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)\.spec\.template\b/,
+          /^(Job|Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)\.spec\.template\b/,
           'Pod',
         );
       const list = path.findIndex((key) => key === 'containers' || key === 'initContainers');

@@ -24,6 +24,9 @@ const TOLD: readonly (readonly [
     'decision',
     ({ statefulSet, pod, why }) => `${nameOf(statefulSet)} −${pod}: ${why}`,
   ],
+  ['jobPodsMissing', 'decision', ({ job, count }) => `${nameOf(job)} +${count} pods`],
+  ['jobPodsDismissed', 'decision', ({ job, count }) => `${nameOf(job)} −${count} pods`],
+  ['jobEnded', 'decision', ({ job, as }) => `${nameOf(job)} ${as}`],
   ['tooFewReplicas', 'decision', ({ replicaSet, count }) => `${nameOf(replicaSet)} +${count} pods`],
   [
     'tooManyReplicas',

@@ -89,7 +89,7 @@ function* sync(job: Job<null>): Sync {
     ...orphansIn(caches, 'pods', namespace),
   ];
   const isMember = ({ metadata }: Pod) => parentAndOrdinal(metadata.name).parent === name;
-  const pods = yield* claim(job, 'pods', set, CACHE, candidates, isMember);
+  const pods = yield* claim(job, 'pods', set, CACHE, candidates, undefined, isMember);
   const { update, collisionCount } = yield* revise(set, revisions);
   const current =
     revisions.find(({ metadata }) => metadata.name === set.status.currentRevision) ?? update;
