@@ -47,7 +47,6 @@ const IDLE = {
     ],
   },
   withoutController: {
-    ],
     CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
   },
 } as const;
