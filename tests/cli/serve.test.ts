@@ -239,7 +239,7 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
         /^Warning: Orrery: .*"ngnix" is taken to exist/,
       ],
       ['logs x', /Orrery: the resource "pods.log" is not modelled yet/],
-      ['create job j --image busybox', /Orrery: This Job is stored, but its controller is not/],
+      ['create ingress i --rule a/=b:80', /Orrery: This Ingress is stored, without effect/],
       ['apply -f devices.json', /not modelled yet.*no matches for kind "DeviceClass"/s],
     ] as const)
       expect((await run(session, ...command.split(' '))).stderr).toMatch(words);

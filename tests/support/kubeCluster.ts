@@ -60,6 +60,15 @@ export function autoscaler(minReplicas: number, maxReplicas: number) {
   };
 }
 
+/** A Job whose pods run a script of the shell. */
+export function batchJob(name: string, script: string, spec: object = {}, pod: object = {}) {
+  const containers = [{ name, image: 'busybox:1', command: ['sh', '-c', script] }];
+  const template = {
+    spec: { containers, restartPolicy: 'Never', terminationGracePeriodSeconds: 2, ...pod },
+  };
+  return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name }, spec: { template, ...spec } };
+}
+
 /** Everything without which an event would not have happened, by its causes alone. */
 export function upstream(events: readonly SimEvent[], { id, causes }: SimEvent): Set<number> {
   const open = [...causes];

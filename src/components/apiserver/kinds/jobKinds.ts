@@ -182,6 +182,7 @@ function specCauses(spec: JobSpec, field: string): Causes {
     ...each(podFailurePolicy?.rules, `${field}.podFailurePolicy.rules`, (rule, at) =>
       ruleCauses(rule, at, spec),
     ),
+    ...successCauses(spec, `${field}.successPolicy.rules`),
     ...oneOf(
       `${field}.podReplacementPolicy`,
       spec.podReplacementPolicy,
@@ -234,6 +235,67 @@ function indexCauses(spec: JobSpec, field: string): Causes {
       ),
     ),
   ];
+}
+
+function successCauses(
+  { successPolicy, completionMode, completions = 0 }: JobSpec,
+  field: string,
+): Causes {
+  if (successPolicy === undefined || completionMode !== 'Indexed') return FINE;
+  if (!successPolicy.rules?.length)
+    return [
+      required(field, 'at least one rules must be specified when the successPolicy is specified'),
+    ];
+  return each(
+    successPolicy.rules,
+    field,
+    ({ succeededCount: count, succeededIndexes: text }, at) => {
+      const named = text ? countIndexes(text, completions) : 0;
+      const atMost = (most: number, what: string) =>
+        when(
+          Number(count) > most,
+          invalidValue(
+            `${at}.succeededCount`,
+            count,
+            `must be less than or equal to ${most} (the number of ${what})`,
+          ),
+        );
+      return [
+        ...when(
+          (count ?? text) === undefined,
+          required(at, 'at least one of succeededCount or succeededIndexes must be specified'),
+        ),
+        ...when(
+          typeof named === 'string',
+          invalidValue(`${at}.succeededIndexes`, text, `error parsing succeededIndexes: ${named}`),
+        ),
+        ...atLeastZero(`${at}.succeededCount`, count),
+        ...atMost(completions, 'specified completions'),
+        ...(text === undefined
+          ? FINE
+          : atMost(Number(named) || 0, 'indexes in the specified succeededIndexes field')),
+      ];
+    },
+  );
+}
+
+/** How many `0,2-5` names, or what is wrong with it. */
+function countIndexes(text: string, completions: number): number | string {
+  let [count, last] = [0, -1];
+  for (const part of text.split(',')) {
+    const ends = part.split('-');
+    if (ends.length > 2)
+      return `the fragment "${part}" violates the requirement that an index interval can have at most two parts separated by '-'`;
+    for (const end of ends) {
+      const index = Number(end);
+      if (!/^\d+$/.test(end)) return `cannot convert string to integer for index: "${end}"`;
+      if (index >= completions) return `too large index: "${end}"`;
+      if (index <= last) return `non-increasing order, previous: ${last}, current: ${index}`;
+      last = index;
+    }
+    count += last - Number(ends[0]) + 1;
+  }
+  return count;
 }
 
 /** One of a few values, which are named also where there is none. */

@@ -31,12 +31,15 @@ interface DeleteOptions {
 }
 
 function optionsOf({ request, info }: InFlight): DeleteOptions {
-  const { gracePeriodSeconds, propagationPolicy } = info.query;
+  const { gracePeriodSeconds, propagationPolicy, orphanDependents } = info.query;
   if (info.subresource === 'eviction')
     return (request.body as { readonly deleteOptions?: DeleteOptions }).deleteOptions ?? {};
   return {
     ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds: Number(gracePeriodSeconds) }),
     ...(propagationPolicy !== undefined && { propagationPolicy }),
+    ...(orphanDependents !== undefined && {
+      orphanDependents: !/^(0|false)$/i.test(orphanDependents),
+    }),
     ...(decodeAs('DeleteOptions', request.body ?? {}).value as DeleteOptions | undefined),
   };
 }
@@ -110,6 +113,17 @@ function endingNamespace({ state, now }: ServerTurn, before: Namespace): KubeObj
 
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
+/** Their API is older than the garbage collector, so their pods stay (DefaultGarbageCollectionPolicy). */
+const ORPHANING = new Set(['Job', 'ReplicationController']);
+
+/** Only Jobs say so, and before anything is looked up (batch/job/storage, deleteOptionWarnings). */
+export function deletionWarning(flight: InFlight, { type }: Kind): string {
+  if (type !== 'Job' || flight.request.method !== 'DELETE') return '';
+  const { propagationPolicy, orphanDependents } = optionsOf(flight);
+  return (propagationPolicy ?? orphanDependents) === undefined
+    ? 'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
+    : '';
+}
 
 /** Whether its dependants stay or go first is told to the garbage collector by finalizers (deletionFinalizersForGarbageCollection). */
 function finalizersFor(
@@ -121,9 +135,10 @@ function finalizersFor(
   if (type === 'Event') return before;
   const policy = propagationPolicy ?? (orphanDependents === true ? 'Orphan' : '');
   const wanted = policy === 'Orphan' ? ORPHAN : policy === 'Foreground' ? FOREGROUND : '';
-  // Without a policy what stands there counts.
-  if (policy === '' && orphanDependents === undefined) return before;
+  // Without a policy what stands there counts, or else the kind's own.
   const others = before.filter((one) => one !== ORPHAN && one !== FOREGROUND);
+  if (policy === '' && orphanDependents === undefined)
+    return ORPHANING.has(type) && others.length === before.length ? [...before, ORPHAN] : before;
   return wanted === '' ? others : [...others, wanted];
 }
 
@@ -182,7 +197,7 @@ export function isOver(object: KubeObject): boolean {
 }
 
 /** What of a query each of them gets. */
-const OPTIONS = ['dryRun', 'gracePeriodSeconds', 'propagationPolicy'];
+const OPTIONS = ['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'orphanDependents'];
 
 /** DELETE of a collection: each object of the list that etcd gave, by a request of the server's own. */
 export function deleteCollection(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {

@@ -17,7 +17,7 @@ import { audit, recordAnswer } from './audit';
 import { unseenBy } from './cache';
 import { cors } from './cors';
 import { customKindAt, customKinds } from './definitions';
-import { collectionDone } from './deleting';
+import { collectionDone, deletionWarning } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, type ServerTurn, withVersion } from './etcd';
 import { seat } from './fairness';
@@ -363,7 +363,8 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
       ? verb !== 'create'
       : isCreated === (verb === 'create') && verb !== 'delete';
   if (!isKnown) return refuse(NO_METHOD);
-  const warnings = kind.deprecation ? [...flight.warnings, kind.deprecation] : flight.warnings;
+  const warning = kind.deprecation || deletionWarning(flight, kind);
+  const warnings = warning ? [...flight.warnings, warning] : flight.warnings;
   return { event: 'PASSED', flight: { ...flight, kind, warnings } };
 }
 

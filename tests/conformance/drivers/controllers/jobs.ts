@@ -1,6 +1,13 @@
 import * as job from '../../../../src/components/controllers/sim/job/rules';
 import { tallyOf } from '../../../../src/components/controllers/sim/job/tally';
 import { timeToLive } from '../../../../src/components/controllers/sim/ttlafterfinished';
+import type { BatchJob } from '../../../../src/kube/jobs';
+import { parseTime, timestamp } from '../../../../src/kube/time';
+import type { Pod } from '../../../../src/kube/types';
+import { batchJob, KubeCluster } from '../../../support/kubeCluster';
+import { writeStored } from '../../../support/playPods';
+import recording from '../../vectors/controllers/recorded-traces-134.json';
+import { differ } from '../differ';
 
 type Indexed = readonly { readonly index: string; readonly phase: string }[];
 const podsOf = (pods: Indexed) =>
@@ -78,4 +85,51 @@ export const JOB_FUNCTIONS = {
     });
     return left === null ? 'error' : left / job.SECOND;
   },
+};
+
+/** As in the recording: it begins at 0.9 s, 0.6 s into a second of the clock, and a script ends each pod after 0.4 s. */
+function replay(name: string, phase: string, spec: object) {
+  const start = '2026-12-17T18:07:33Z';
+  const cluster = new KubeCluster({
+    cluster: { etcd: { members: 1 }, nodes: 0, clients: [{ name: 'c1' }] },
+    start,
+    ready: 4.6,
+  });
+  cluster.create('/apis/batch/v1/namespaces/default/jobs', batchJob(name, '', spec));
+  const times: number[] = [];
+  const heard = () =>
+    cluster.events.at(-1)?.notes.find(({ reason }) => /^job(PodsMissing|Ended)$/.test(reason));
+  for (;;) {
+    cluster.untilTrue(() => heard() !== undefined);
+    times.push(cluster.now - 4.6 + 0.9);
+    if (heard()?.reason === 'jobEnded') break;
+    cluster.for(0.4);
+    const terminated = {
+      exitCode: Number(phase === 'Failed'),
+      finishedAt: timestamp(parseTime(start), cluster.world.at),
+    };
+    const status = { phase, containerStatuses: [{ name, state: { terminated } }] };
+    for (const pod of cluster.stored<Pod>('/registry/pods/'))
+      if (pod.status.phase === 'Pending') writeStored(cluster, [{ ...pod, status } as never]);
+  }
+  const real = recording.runs[0]?.jobs?.find((one) => one.name === name)?.status;
+  return {
+    times,
+    failure: differ(
+      'its status, to the second',
+      real,
+      cluster.stored<BatchJob>('/registry/jobs/')[0]?.status,
+    ),
+  };
+}
+
+export const JOB_INVARIANTS = {
+  'job-backoff': (invariant: object) => {
+    const { at, failedAt } = invariant as Record<'at' | 'failedAt', number[]>;
+    const real = [...at, ...failedAt];
+    const { times, failure } = replay('flaky', 'Failed', { backoffLimit: 3 });
+    const near = times.map((time, i) => (Math.abs(time - Number(real[i])) < 0.2 ? real[i] : time));
+    return differ('creations and end, within 0.2 s', real, near) ?? failure;
+  },
+  'job-complete': () => replay('ok', 'Succeeded', { completions: 3, parallelism: 2 }).failure,
 };

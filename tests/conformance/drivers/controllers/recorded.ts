@@ -8,6 +8,7 @@ import type {
 } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
+import { JOB_INVARIANTS } from './jobs';
 import { CONTROLLERS } from './reconcile';
 import { Room } from './room';
 
@@ -59,6 +60,7 @@ function roomOf(controller: string, objects: readonly object[]): Room {
 }
 
 const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure | null>> = {
+  ...JOB_INVARIANTS,
   'rollout-4-25-25': ({ sequence }) => {
     played ??= play();
     const { room, afterSecond } = played;

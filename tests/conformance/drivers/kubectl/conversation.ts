@@ -8,9 +8,11 @@ import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/ser
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
+import { isReady } from '../../../../src/components/controllers/sim/pods';
 import { pathOf } from '../../../../src/kube/api';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
-import type { KubeObject, Node, ReplicaSet, Status } from '../../../../src/kube/types';
+import { type BatchJob, holding } from '../../../../src/kube/jobs';
+import type { KubeObject, Node, Pod, ReplicaSet, Status } from '../../../../src/kube/types';
 import { NodeScript, storedIn } from './script';
 
 const SECOND = 1_000_000;
@@ -141,10 +143,10 @@ export class Conversation {
       return;
     }
     const end = live.now + LONGEST;
-    if (wait === 'the ReplicaSet reported the refusal') {
-      const isRefusal = (one: KubeObject) =>
-        (one as ReplicaSet).status?.conditions?.some(({ type }) => type === 'ReplicaFailure');
-      while (live.now < end && !storedIn(live, 'replicasets').some(isRefusal))
+    const awaited = AWAITED.find(([words]) => words.test(wait));
+    if (awaited !== undefined) {
+      const [, place, isIt] = awaited;
+      while (live.now < end && !storedIn<never>(live, place).some(isIt))
         this.pace.runTo(live.now + STRIDE);
       return;
     }
@@ -230,6 +232,21 @@ export class Conversation {
     return { ...said, exit: step.exit === null ? null : exit, meanwhile };
   }
 }
+
+/** Waits that do not end when all is quiet: a Job's pod is soon over, and its back-off is long. */
+const AWAITED: readonly (readonly [RegExp, string, (one: never) => unknown])[] = [
+  [
+    /^the ReplicaSet reported the refusal$/,
+    'replicasets',
+    ({ status }: ReplicaSet) => status?.conditions?.some(({ type }) => type === 'ReplicaFailure'),
+  ],
+  [
+    /^a Pod of Job \S+ is ready$/,
+    'pods',
+    (pod: Pod) => pod.metadata.labels?.['job-name'] && isReady(pod),
+  ],
+  [/^Job \S+ is Failed$/, 'jobs', (job: BatchJob) => holding(job, 'Failed')],
+];
 
 /** Nothing changes for so long: it will stay as it is. */
 const QUIET = 4 * SECOND;
