@@ -1,4 +1,5 @@
 import { FLAG_NAMES } from '../../components/apiserver/commandLine';
+import { MANAGER_FLAGS } from '../../components/controllers/commandLine';
 import { findable } from '../../components/list';
 import type { Panel } from '../../components/panel';
 import { PANELS, type PanelName } from '../../components/panels';
@@ -49,7 +50,7 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
     ...branchEntries(state),
     ...commandEntries(state),
     ...panelEntries(state),
-    ...flagEntries(state),
+    ...PROGRAMS.flatMap((program) => flagEntries(state, program)),
     ...viewEntries(state),
     ...scenarios,
     ...wordEntries(catalogue),
@@ -269,17 +270,33 @@ function entityEntries({ instant }: State): Entry[] {
   );
 }
 
-/** Each leads to its field on the card of the API server that is selected, else of the first. */
-function flagEntries({ run, selection }: State): Entry[] {
-  const ids = run?.input.scenario.cluster.kube?.apiserver.names.map((name) => `apiserver/${name}`);
+const PROGRAMS = [
+  {
+    kind: 'apiserver',
+    flags: FLAG_NAMES,
+    detail: { en: 'Option of the API server', ko: 'API 서버의 옵션' },
+  },
+  {
+    kind: 'controllers',
+    flags: MANAGER_FLAGS,
+    detail: { en: 'Option of the controller-manager', ko: 'controller-manager의 옵션' },
+  },
+] as const;
+
+/** Each leads to its field on the card of the copy that is selected, else of the first. */
+function flagEntries(
+  { run, selection }: State,
+  { kind, flags, detail }: (typeof PROGRAMS)[number],
+): Entry[] {
+  const ids = run?.input.scenario.cluster.kube?.[kind].names.map((name) => `${kind}/${name}`);
   const id = ids?.find((one) => selection?.kind === 'entity' && selection.id === one) ?? ids?.[0];
   if (id === undefined) return [];
-  return FLAG_NAMES.map((setting) => ({
+  return flags.map((setting) => ({
     id: `view/flag/${setting}`,
     group: 'view',
     title: same(`--${setting}`),
-    detail: { en: 'Option of the API server', ko: 'API 서버의 옵션' },
-    words: 'apiserver flags options switches 플래그 스위치',
+    detail,
+    words: `${kind} flags options switches 플래그 스위치`,
     run: ({ store, pick }) => {
       changeView(store, { setting, inspectorOpen: true });
       pick({ kind: 'entity', id });

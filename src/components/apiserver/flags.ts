@@ -5,14 +5,16 @@ import type { FlagName, Flags } from './commandLine';
 
 type Text = Readonly<Record<'en' | 'ko', string>>;
 
-interface Flag<T> {
+interface Flag<T> extends Described {
   /** An Error = the words with which Go refuses the text. */
   read(text: string): T | Error;
+}
+export interface Described {
   /** What holds when it is not on the command line. */
   readonly usual: string;
   readonly does: Text;
   /** When it has no effect, and whether that is so on a command line. */
-  readonly ignored?: Text & { is(flags: Flags): boolean };
+  readonly ignored?: Text & { is(flags: Flags<string>): boolean };
 }
 
 type Readers = Readonly<Record<string, Pick<Flag<unknown>, 'read' | 'usual'>>>;

@@ -1,4 +1,4 @@
-import { faultOfTimes, type LeaseTimes } from '../../kube/client/leaderElection';
+import type { LeaseTimes } from '../../kube/client/leaderElection';
 import { isSince, type Release } from '../../kube/release';
 import { goDuration, list, truth, type ValuesOf, valuesOf, whole } from '../apiserver/flags';
 import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './commandLine';
@@ -84,6 +84,17 @@ export function flagsOf(line: CommandLine, release: Release): ManagerFlags | str
     return 'burst is required to be greater than 0 when RateLimiter is not set and QPS is set to greater than 0';
   const fault = flags['leader-elect'] ? faultOfTimes(leaseTimesOf(flags)) : '';
   return fault === '' ? flags : `panic: ${fault}`;
+}
+
+/** '' = these times leave a leader the time to notice that it is none any more (leaderelection.go, NewLeaderElector). */
+export function faultOfTimes({ duration, renewDeadline, retryPeriod }: LeaseTimes): string {
+  if (duration <= renewDeadline) return 'leaseDuration must be greater than renewDeadline';
+  if (renewDeadline <= 1.2 * retryPeriod)
+    return 'renewDeadline must be greater than retryPeriod*JitterFactor';
+  const none = Object.entries({ leaseDuration: duration, renewDeadline, retryPeriod }).find(
+    ([, time]) => time <= 0,
+  );
+  return none === undefined ? '' : `${none[0]} must be greater than zero`;
 }
 
 export function leaseTimesOf(flags: ManagerFlags): LeaseTimes {
@@ -195,7 +206,13 @@ function unknownIn({ controllers }: ManagerFlags): string[] {
 }
 
 /** The first word that names it holds, wherever the star stands (controller-manager/app, IsControllerEnabled). */
-export function isSwitchedOn(name: string, { controllers }: ManagerFlags): boolean {
-  const said = controllers.find((word) => word !== '*' && canonical(unsigned(word)) === name);
+export function isSwitchedOn(
+  name: string,
+  { controllers }: ManagerFlags,
+  release: Release,
+): boolean {
+  const isPart = name === 'taint-eviction-controller' && !isSince(release, 29);
+  const own = isPart ? 'node-lifecycle-controller' : name;
+  const said = controllers.find((word) => word !== '*' && canonical(unsigned(word)) === own);
   return said === undefined ? controllers.includes('*') : !said.startsWith('-');
 }

@@ -105,17 +105,6 @@ function isValid({ spec }: Lease, seenAt: Micros, now: Micros): boolean {
   return seenAt + (spec.leaseDurationSeconds ?? 0) * 1_000_000 > now;
 }
 
-/** '' = these times leave a leader the time to notice that it is none any more (leaderelection.go, NewLeaderElector). */
-export function faultOfTimes({ duration, renewDeadline, retryPeriod }: LeaseTimes): string {
-  if (duration <= renewDeadline) return 'leaseDuration must be greater than renewDeadline';
-  if (renewDeadline <= JITTER * retryPeriod)
-    return 'renewDeadline must be greater than retryPeriod*JitterFactor';
-  const none = Object.entries({ leaseDuration: duration, renewDeadline, retryPeriod }).find(
-    ([, time]) => time <= 0,
-  );
-  return none === undefined ? '' : `${none[0]} must be greater than zero`;
-}
-
 /** One request that hangs must not cost the lease (resourcelock, NewFromKubeconfig). */
 function patienceOf({ renewDeadline }: LeaseTimes): Micros {
   return Math.max(Math.floor(renewDeadline / 2), 1_000_000);

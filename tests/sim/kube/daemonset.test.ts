@@ -57,6 +57,14 @@ describe('a DaemonSet', () => {
     expect([...seen]).toEqual(expected);
   });
 
+  it('counts the pods that it has heard of while it made them, in its first status', () => {
+    const cluster = running();
+    cluster.ask('DELETE', '/apis/apps/v1/namespaces/default/daemonsets/web');
+    apply(cluster, 'nginx:2');
+    cluster.untilTrue(() => status(cluster)?.desiredNumberScheduled === 2);
+    expect(status(cluster)?.currentNumberScheduled).toBeGreaterThan(0);
+  });
+
   it('loses one node to a broken version, and gives the old one the next number when it returns', () => {
     const cluster = running();
     apply(cluster, 'nginx:9');

@@ -7,11 +7,12 @@ import {
 } from '../../../src/components/controllers/flags';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
 import { isReady } from '../../../src/components/controllers/sim/pods';
+import { compareForDeletion } from '../../../src/components/controllers/sim/replicaset';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import { drawInteger } from '../../../src/kernel/draw';
 import type { ApiRequest } from '../../../src/kube/api';
 import { isLeading } from '../../../src/kube/client/leaderElection';
-import type { Pod } from '../../../src/kube/types';
+import type { KubeEvent, Pod } from '../../../src/kube/types';
 import { KubeCluster, web } from '../../support/kubeCluster';
 
 /** What comes of the controller-manager's flags, and of the machinery that all controllers share. */
@@ -90,9 +91,9 @@ it.each([
 });
 
 describe('--controllers', () => {
-  const on = (controllers: string) =>
+  const on = (controllers: string, minor = 34) =>
     CONTROLLERS.map(({ name }) => name).filter((name) =>
-      isSwitchedOn(name, flagsOf({ controllers }, RELEASE) as ManagerFlags),
+      isSwitchedOn(name, flagsOf({ controllers }, RELEASE) as ManagerFlags, { ...RELEASE, minor }),
     );
 
   it('knows each by its name, old names too; the first word holds', () => {
@@ -102,6 +103,12 @@ describe('--controllers', () => {
     ]);
     expect(on('*,-deployment')).toHaveLength(CONTROLLERS.length - 1);
     expect(on('-deployment')).toEqual([]);
+  });
+
+  it('takes taint eviction for a part of node lifecycle before 1.29', () => {
+    expect(
+      [28, 29].map((minor) => on('nodelifecycle', minor).includes('taint-eviction-controller')),
+    ).toEqual([true, false]);
   });
 
   it('can be pasted, and adds up', () => {
@@ -233,6 +240,40 @@ it('has a mirror pod that follows its flags and its fate, and whose deletion sto
   ]);
   cluster.for(10);
   expect(get().status.containerStatuses?.[0]?.restartCount).toBe(1);
+});
+
+it.each([
+  [21, 1, 1],
+  [22, 0, -1],
+])('1.%i: which of two pods goes, by a second of age and by cost', (minor, ...orders) => {
+  const born = (second: number, cost: string) => ({
+    rank: 0,
+    pod: {
+      metadata: {
+        creationTimestamp: `1970-01-01T00:00:0${second}Z`,
+        annotations: { 'controller.kubernetes.io/pod-deletion-cost': cost },
+      },
+      spec: {},
+      status: {},
+    } as unknown as Pod,
+  });
+  const clock = { epoch: 0, now: 100_000_000, release: { ...RELEASE, minor } };
+  expect(
+    ['0', '9'].map((cost) => compareForDeletion(born(1, '0'), born(2, cost), clock).order),
+  ).toEqual(orders);
+});
+
+it('words the scaling of a ReplicaSet as 1.30 did', () => {
+  const cluster = new KubeCluster({
+    cluster: { nodes: 0, etcd: { members: 1 } },
+    kubeVersion: '1.30.0',
+    ready: 6,
+  });
+  const said = deployed(deployed(cluster, 1), 2).stored<KubeEvent>('/registry/events/default/web.');
+  expect(said.map(({ message }) => message?.replace(/.*web-\w+ /, ''))).toEqual([
+    'to 1',
+    'to 2 from 1',
+  ]);
 });
 
 describe('two managers', () => {

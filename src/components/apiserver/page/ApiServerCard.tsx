@@ -5,7 +5,7 @@ import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { short } from '../../explanation';
 import type { ApiServerView } from '../types';
-import { AuditLog, Options, Seats, TokenFile } from './ServerSettings';
+import { AuditLog, Failure, Options, Seats, TokenFile } from './ServerSettings';
 
 /** A flood brings hundreds. */
 const LISTED = 8;
@@ -21,12 +21,7 @@ export default function ApiServerCard({ id }: { id: string }) {
     >
       {(server) => (
         <>
-          {server.failure !== '' && (
-            <section className="server-failure">
-              <h3>{words.failed}</h3>
-              <pre lang="en">{server.failure}</pre>
-            </section>
-          )}
+          <Failure why={server.failure} />
           <section>
             <Fields
               isWide
@@ -124,7 +119,6 @@ export const apiServerTexts = {
     filling: 'Runs, and cannot answer yet: it reads everything from etcd first.',
     loopback: 'Runs, and nobody reaches it: it listens on its own machine alone.',
     'self-signed': 'Runs, and no client trusts it: it has signed its certificate itself.',
-    failed: 'Why it does not start',
     more: (count: number) => `and ${count} more`,
     revision: 'revision',
     requests: 'Requests that it works on',
@@ -136,7 +130,6 @@ export const apiServerTexts = {
     filling: '돌고 있지만 아직 답하지 못해요. etcd에서 모두 읽는 중이에요.',
     loopback: '돌고 있지만 아무도 닿지 못해요. 자기 머신 안에서만 연결을 받아요.',
     'self-signed': '돌고 있지만 클라이언트가 믿지 않아요. 인증서에 스스로 서명했어요.',
-    failed: '시작하지 못하는 이유',
     more: (count: number) => `외 ${count}개`,
     revision: '리비전',
     requests: '처리 중인 요청',

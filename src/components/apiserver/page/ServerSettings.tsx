@@ -10,11 +10,11 @@ import {
   changed,
   FLAG_NAMES,
   type FlagChanges,
-  type FlagName,
+  type Flags,
   READ_POLICY,
   READ_TOKENS,
 } from '../commandLine';
-import { flagOf } from '../flags';
+import { type Described, flagOf } from '../flags';
 import type { ApiServerView } from '../types';
 import './serverSettings.css';
 
@@ -87,16 +87,39 @@ function Submit({ label, isIdle = false }: { label: string; isIdle?: boolean }) 
   );
 }
 
+/** A program's command line, and the flags of it that are modelled. */
+interface Program<N extends string> {
+  readonly target: string;
+  readonly line: Flags<string>;
+  readonly names: readonly N[];
+  readonly about: (name: N) => Described;
+}
+
+export function Options({ server: { name, machine } }: Props) {
+  return <FlagOptions target={name} line={machine.flags} names={FLAG_NAMES} about={flagOf} />;
+}
+
 /** A flag that was asked for, in the picture or the palette, stands open above the others. */
-export function Options({ server }: Props) {
-  const asked = useOrreryState(({ view }) => FLAG_NAMES.find((name) => name === view.setting));
+export function FlagOptions<N extends string>({ names, ...program }: Program<N>) {
+  const asked = useOrreryState(({ view }) => names.find((name) => name === view.setting));
   return (
     <>
-      {asked !== undefined && <FlagForm key={asked} server={server} names={[asked]} />}
+      {asked !== undefined && <FlagForm key={asked} {...program} names={[asked]} />}
       <Fold name="options">
-        <FlagForm server={server} names={FLAG_NAMES.filter((name) => name !== asked)} />
+        <FlagForm {...program} names={names.filter((name) => name !== asked)} />
       </Fold>
     </>
+  );
+}
+
+export function Failure({ why }: { why: string }) {
+  const words = useWords();
+  if (why === '') return null;
+  return (
+    <section className="server-failure">
+      <h3>{words.failed}</h3>
+      <pre lang="en">{why}</pre>
+    </section>
   );
 }
 
@@ -104,15 +127,14 @@ export function Options({ server }: Props) {
 const RESTARTED = 3_000_000;
 
 /** The list is long, so the button comes to each flag that is changed. */
-function FlagForm({ server, names }: Props & { readonly names: readonly FlagName[] }) {
-  const { name: target, machine } = server;
+function FlagForm<N extends string>({ target, line, names, about }: Program<N>) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = settingsTexts[lang];
   const id = useId();
   const [typed, setTyped] = useState<FlagChanges>({});
-  const draft = changed(machine.flags, typed);
-  const edited = names.filter((name) => draft[name] !== machine.flags[name]);
+  const draft = changed(line, typed);
+  const edited = names.filter((name) => draft[name] !== line[name]);
   const set = Object.fromEntries(edited.map((name) => [name, draft[name] ?? null]));
   const isAlone = names.length === 1;
   const field = useRef<HTMLInputElement>(null);
@@ -131,7 +153,7 @@ function FlagForm({ server, names }: Props & { readonly names: readonly FlagName
     <Deed action={edited.length === 0 ? null : { do: 'flags', target, set }} onDone={onDone}>
       {!isAlone && <p>{words.empty}</p>}
       {names.map((name) => {
-        const { usual, does, ignored } = flagOf(name);
+        const { usual, does, ignored } = about(name);
         return (
           <div key={name} className={edited.includes(name) ? 'setting edited' : 'setting'}>
             <label className="mono" lang="en">
@@ -288,6 +310,7 @@ function AuditLines({ id }: { id: string }) {
 
 export const settingsTexts = {
   en: {
+    failed: 'Why it does not start',
     options: 'Options',
     tokens: 'Token file',
     seats: 'Seats',
@@ -310,6 +333,7 @@ export const settingsTexts = {
     noLines: 'No such line so far.',
   },
   ko: {
+    failed: '시작하지 못하는 이유',
     options: '옵션',
     tokens: '토큰 파일',
     seats: '좌석',

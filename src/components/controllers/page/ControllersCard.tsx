@@ -3,6 +3,7 @@ import { Fields, ProcessCard } from '../../../ui/card';
 import { printDuration } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import type { ControllerView } from '../types';
+import { ManagerOptions } from './ManagerOptions';
 
 /** The queues of a kube-controller-manager, and how old what it knows is. */
 export default function ControllersCard({ id }: { id: string }) {
@@ -16,13 +17,14 @@ export default function ControllersCard({ id }: { id: string }) {
       kind="controllers"
       sentence={({ isLeading }) => (isLeading ? words.leads : words.standsBy)}
     >
-      {({ controllers, caches }) => (
+      {({ controllers, caches, ...manager }) => (
         <>
           {holder !== '' && (
             <section>
               <Fields isWide rows={[{ name: words.holder, value: holder }]} />
             </section>
           )}
+          <ManagerOptions {...manager} />
           {controllers.length > 0 && (
             <section>
               <h3 id="queues">{words.queues}</h3>

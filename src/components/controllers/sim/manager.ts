@@ -186,7 +186,9 @@ function cachesOf({ hears, reads = [] }: Controller): Cache[] {
 
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(turn: ManagerTurn): void {
-  const running = CONTROLLERS.filter(({ name }) => isSwitchedOn(name, turn.state.flags));
+  const running = CONTROLLERS.filter(({ name }) =>
+    isSwitchedOn(name, turn.state.flags, turn.state.release),
+  );
   const followed = new Set(running.flatMap(cachesOf));
   const controllers = running.map(({ name, workers, memory, limiter, period }) => {
     const idle = Array.from(

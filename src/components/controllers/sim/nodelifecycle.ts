@@ -2,6 +2,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
 import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
+import { isSince } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../../kube/types';
 import { allKnown, getting, known, patching, updating } from './owning';
@@ -374,9 +375,7 @@ function* judgeZones(job: Job<Memory>, nodes: readonly Node[]): Sync<SortedMap<Z
   for (const name of new Set(nodes.map(zoneOf))) {
     const members = nodes.filter((node) => zoneOf(node) === name);
     let zone = judged(job, name, members.filter(counts), isAllDown);
-    const waiting = members.filter(
-      (node) => !isReady(node) && evictingTaints(node).length > ownTaints(node, 'NoExecute').length,
-    );
+    const waiting = members.filter((node) => awaitsTurn(job, node));
     for (const node of zone.rate > 0 ? waiting : []) {
       const [wait, interval] = [Math.max(0, zone.next - now), intervalOf(zone.rate)];
       // Rounds alone keep up with a slow rate.
@@ -389,6 +388,12 @@ function* judgeZones(job: Job<Memory>, nodes: readonly Node[]): Sync<SortedMap<Z
   }
   if (isAllDown) for (const node of nodes) yield* retaint(job, node, 'NoExecute');
   return zones;
+}
+
+/** 1.20 was recorded to go by the node as the round found it, so one round later; taken to hold up to 1.30. */
+function awaitsTurn({ release, caches }: Job<Memory>, node: Node): boolean {
+  const seen = isSince(release, 31) ? node : (known(caches, 'nodes', keyOf(node)) ?? node);
+  return !isReady(seen) && evictingTaints(node).length > ownTaints(node, 'NoExecute').length;
 }
 
 function* takeTurn(job: Job<Memory>): Sync {

@@ -4,6 +4,7 @@ import type { Micros } from '../../../kernel/types';
 import { keyOf, pathOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { matches, requirementsOf, selects } from '../../../kube/labelSelectors';
+import { isSince, type Release } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Condition, Pod, ReplicaSet } from '../../../kube/types';
 import {
@@ -183,6 +184,8 @@ export function ranksOf(pods: readonly Pod[], related: readonly Pod[]): RankedPo
 }
 
 interface Clock {
+  /** Absent = the newest. */
+  readonly release?: Release;
   readonly now: Micros;
   readonly epoch: Micros;
 }
@@ -210,7 +213,12 @@ const RULES: readonly (readonly [name: string, rule: Rule])[] = [
   ['unassigned', lowest(({ pod }) => ((pod.spec.nodeName ?? '') === '' ? 0 : 1))],
   ['phase', lowest(({ pod }) => PHASES.indexOf(pod.status.phase ?? 'Pending'))],
   ['not ready', lowest(({ pod }) => (isReady(pod) ? 1 : 0))],
-  ['deletion cost', lowest(({ pod }) => Number(pod.metadata.annotations?.[DELETION_COST] ?? 0))],
+  [
+    'deletion cost',
+    lowest(({ pod }, clock) =>
+      isOld(clock) ? 0 : Number(pod.metadata.annotations?.[DELETION_COST] ?? 0),
+    ),
+  ],
   ['crowded node', lowest(({ rank }) => -rank)],
   ['ready for a shorter time', youngest(({ pod }, { epoch }) => readySince(pod, epoch))],
   ['more restarts', lowest(({ pod }) => -restartsOf(pod.status.containerStatuses))],
@@ -218,8 +226,13 @@ const RULES: readonly (readonly [name: string, rule: Rule])[] = [
   ['younger', youngest(createdAt)],
 ];
 
-function lowest(numberOf: (one: RankedPod) => number): Rule {
-  return (a, b) => Math.sign(numberOf(a) - numberOf(b)) || null;
+/** PodDeletionCost and LogarithmicScaleDown are on from 1.22. */
+function isOld({ release }: Clock): boolean {
+  return release !== undefined && !isSince(release, 22);
+}
+
+function lowest(numberOf: (one: RankedPod, clock: Clock) => number): Rule {
+  return (a, b, clock) => Math.sign(numberOf(a, clock) - numberOf(b, clock)) || null;
 }
 
 /** Ages count by their power of two, so that pods of about the same age are equal: nobody is spared for ever. */
@@ -228,6 +241,7 @@ function youngest(timeOf: (one: RankedPod, clock: Clock) => Micros | null): Rule
     const [first, second] = [timeOf(a, clock), timeOf(b, clock)];
     if (first === second) return null;
     if (first === null || second === null) return first === null ? -1 : 1;
+    if (isOld(clock)) return Math.sign(second - first);
     return Math.sign(magnitude(clock.now - first) - magnitude(clock.now - second));
   };
 }

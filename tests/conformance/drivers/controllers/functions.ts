@@ -1,3 +1,4 @@
+import { faultOfTimes } from '../../../../src/components/controllers/flags';
 import {
   boundsOf,
   countUnavailable,
@@ -60,7 +61,7 @@ import {
   shortest,
 } from '../../../../src/components/controllers/sim/tainteviction';
 import { SortedMap } from '../../../../src/kernel/sortedMap';
-import { claim, faultOfTimes } from '../../../../src/kube/client/leaderElection';
+import { claim } from '../../../../src/kube/client/leaderElection';
 import {
   add,
   done,

@@ -3,6 +3,7 @@ import { keyOf, pathOf } from '../../../../kube/api';
 import type { Answer } from '../../../../kube/client/apiClient';
 import type { Change } from '../../../../kube/client/informer';
 import { selects } from '../../../../kube/labelSelectors';
+import { isSince } from '../../../../kube/release';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../../kube/types';
 import {
   claim,
@@ -206,7 +207,7 @@ class Rollout {
     const created = isThere
       ? (known(job.caches, 'replicasets', `${namespace}/${name}`) as ReplicaSet) // compared
       : (answer.body as ReplicaSet);
-    if (!isThere && to > 0) this.tell(created, 0, to, why);
+    if (!isThere && to > 0) this.tell(created, 0, to, why, true);
     const { metadata } = this.numbered(String(revision));
     const said = `Created new replica set "${name}"`;
     const condition = newCondition('Progressing', 'True', 'NewReplicaSetCreated', said, this.clock);
@@ -319,9 +320,12 @@ class Rollout {
     return answer;
   }
 
-  private tell(set: ReplicaSet, from: number, to: number, why: Why): void {
+  private tell(set: ReplicaSet, from: number, to: number, why: Why, isNew = false): void {
+    const { release } = this.job;
+    const earlier = isSince(release, 25) && !isNew ? `to ${to} from ${from}` : `to ${to}`;
+    const sizes = isSince(release, 31) ? `from ${from} to ${to}` : earlier;
     const { name } = set.metadata;
-    const said = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} from ${from} to ${to}`;
+    const said = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} ${sizes}`;
     this.job.report(this.deployment, 'Normal', 'ScalingReplicaSet', said);
     this.job.note('scaled', { deployment: this.job.key, replicaSet: name, from, to, why });
   }
