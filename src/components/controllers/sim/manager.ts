@@ -24,14 +24,17 @@ import { endpointSliceController } from './endpoints/slices';
 import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector, tendMonitors } from './garbagecollector';
+import { jobController } from './job';
 import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
 import { volumeBinder } from './persistentvolume';
+import { autoscalerController } from './podautoscaler';
 import { podGarbageCollector } from './podgc';
 import { claimProtection, volumeProtection } from './protection';
-import { replicaSetController } from './replicaset';
+import { replicaSetController, replicationController } from './replicaset';
 import { resourceQuotaController } from './resourcequota';
+import { statefulSetController } from './statefulset';
 import {
   amountOf,
   begin,
@@ -49,12 +52,17 @@ import {
   stateOf,
 } from './syncing';
 import { taintEvictionController } from './tainteviction';
+import { ttlAfterFinishedController } from './ttlafterfinished';
 
 /** All that run. A new one is a file or a folder beside this one, and a line here. */
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  replicationController,
+  statefulSetController,
   daemonSetController,
+  jobController,
+  ttlAfterFinishedController,
   nodeLifecycleController,
   taintEvictionController,
   garbageCollector,
@@ -64,6 +72,7 @@ export const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  autoscalerController,
   endpointsController,
   endpointSliceController,
   resourceQuotaController,
