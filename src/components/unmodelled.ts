@@ -1,7 +1,7 @@
 import { FLAG_NAMES } from './apiserver/commandLine';
 import { isForManager } from './apiserver/verbs';
 import type { Refused } from './contract';
-import { MANAGER_FLAGS } from './controllers/commandLine';
+import { MANAGER_FLAGS } from './controllers/flagNames';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
 import { guessIn } from './kubelet/sim/software';
 import type { KubeSpec } from './spec';

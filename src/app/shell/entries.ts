@@ -1,5 +1,5 @@
 import { FLAG_NAMES } from '../../components/apiserver/commandLine';
-import { MANAGER_FLAGS } from '../../components/controllers/commandLine';
+import { MANAGER_FLAGS } from '../../components/controllers/flagNames';
 import { findable } from '../../components/list';
 import type { Panel } from '../../components/panel';
 import { PANELS, type PanelName } from '../../components/panels';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Body } from '../../kernel/types';
-import { MANAGER_FLAGS } from '../controllers/commandLine';
+import { MANAGER_FLAGS } from '../controllers/flagNames';
 import type { KubeSpec } from '../spec';
 import { suggestion } from '../suggest';
 import { name } from '../values';

@@ -4,7 +4,7 @@ import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
-import { flagsOf, type ManagerFlags } from './flags';
+import { flagsOf, type ManagerFlags } from './managerFlags';
 import { viewControllers } from './observe';
 import { controllersProcess } from './sim/manager';
 import { asStaticPod } from './sim/staticPod';

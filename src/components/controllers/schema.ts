@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { changed, commandLineOf } from '../apiserver/commandLine';
 import { copiesOf } from '../spec';
 import { integer, name, span } from '../values';
-import { type CommandLine, MANAGER_FLAGS } from './commandLine';
+import { type CommandLine, MANAGER_FLAGS } from './flagNames';
 import type { ControllersSpec } from './types';
 
 /** Of what kubeadm writes into the static pod, what has an effect here. */

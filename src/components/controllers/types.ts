@@ -7,8 +7,8 @@ import type { Bucket, WorkQueue } from '../../kube/client/workqueue';
 import type { Failing } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
-import type { CommandLine } from './commandLine';
-import type { ManagerFlags } from './flags';
+import type { CommandLine } from './flagNames';
+import type { ManagerFlags } from './managerFlags';
 
 /** kube-controller-manager: one process, many controllers. */
 

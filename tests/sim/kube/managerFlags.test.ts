@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { MANAGER_FLAGS } from '../../../src/components/controllers/commandLine';
+import { MANAGER_FLAGS } from '../../../src/components/controllers/flagNames';
 import {
   flagsOf,
   isSwitchedOn,
   type ManagerFlags,
-} from '../../../src/components/controllers/flags';
+} from '../../../src/components/controllers/managerFlags';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
 import { isReady } from '../../../src/components/controllers/sim/pods';
 import { compareForDeletion } from '../../../src/components/controllers/sim/replicaset';

@@ -2,8 +2,8 @@ import { useOrreryState } from '../../../ui/orrery';
 import type { Flags } from '../../apiserver/commandLine';
 import { type Described, truth } from '../../apiserver/flags';
 import { Failure, FlagOptions } from '../../apiserver/page/ServerSettings';
-import { MANAGER_FLAGS, type ManagerFlag } from '../commandLine';
-import { usualOf } from '../flags';
+import { MANAGER_FLAGS, type ManagerFlag } from '../flagNames';
+import { usualOf } from '../managerFlags';
 import type { ControllersView } from '../types';
 
 /** The command line of one copy, on its card. */

@@ -14,7 +14,7 @@ import {
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
-import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
+import { flagsOf, isSwitchedOn, leaseTimesOf } from '../managerFlags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { daemonSetController } from './daemonset';

@@ -26,7 +26,7 @@ import {
 import { note, type Turn, wake } from '../../../kube/daemon';
 import type { Surroundings } from '../../../kube/release';
 import type { KubeObject, ObjectReference, Status } from '../../../kube/types';
-import type { ManagerFlags, NumberFlag } from '../flags';
+import type { ManagerFlags, NumberFlag } from '../managerFlags';
 import type {
   Caches,
   ControllerState,

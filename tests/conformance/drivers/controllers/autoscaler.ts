@@ -1,5 +1,5 @@
 import type { Autoscalers } from '../../../../src/components/controllers/autoscaling';
-import { flagsOf } from '../../../../src/components/controllers/flags';
+import { flagsOf } from '../../../../src/components/controllers/managerFlags';
 import { autoscalerController } from '../../../../src/components/controllers/sim/podautoscaler';
 import type { Job } from '../../../../src/components/controllers/sim/syncing';
 import { SortedMap } from '../../../../src/kernel/sortedMap';

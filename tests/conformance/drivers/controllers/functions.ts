@@ -1,4 +1,4 @@
-import { faultOfTimes } from '../../../../src/components/controllers/flags';
+import { faultOfTimes } from '../../../../src/components/controllers/managerFlags';
 import {
   boundsOf,
   countUnavailable,

@@ -1,4 +1,4 @@
-/** Every page knows the names of the manager's flags; their records in `flags.ts` are fetched with a cluster. */
+/** Every page knows the names of the manager's flags; their records in `managerFlags.ts` are fetched with a cluster. */
 export const MANAGER_FLAGS = [
   'controllers',
   'leader-elect',

@@ -1,7 +1,7 @@
 import type { LeaseTimes } from '../../kube/client/leaderElection';
 import { isSince, type Release } from '../../kube/release';
 import { goDuration, list, truth, type ValuesOf, valuesOf, whole } from '../apiserver/flags';
-import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './commandLine';
+import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './flagNames';
 
 /** What a starting kube-controller-manager makes of its command line. Defaults and errors are recorded from 1.34.3. */
 
