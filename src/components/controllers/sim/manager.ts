@@ -14,7 +14,7 @@ import {
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
-import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
+import { flagsOf, isSwitchedOn, leaseTimesOf } from '../managerFlags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { daemonSetController } from './daemonset';
@@ -195,7 +195,9 @@ function cachesOf({ hears, reads = [] }: Controller): Cache[] {
 
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(turn: ManagerTurn): void {
-  const running = CONTROLLERS.filter(({ name }) => isSwitchedOn(name, turn.state.flags));
+  const running = CONTROLLERS.filter(({ name }) =>
+    isSwitchedOn(name, turn.state.flags, turn.state.release),
+  );
   const followed = new Set(running.flatMap(cachesOf));
   const controllers = running.map(({ name, workers, memory, limiter, period }) => {
     const idle = Array.from(
