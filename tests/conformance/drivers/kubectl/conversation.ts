@@ -176,7 +176,7 @@ export class Conversation {
 
   private async say(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
     const { live } = this.session;
-    this.pace.runTo(live.now + START);
+    this.pace.runTo(live.now + ('requests' in step ? NOTED_START : START));
     const home = join(this.folder, 'home');
     const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
@@ -258,6 +258,11 @@ const QUIET_OF: Readonly<Record<string, number>> = {
 const LONGEST = 120 * SECOND;
 /** kubectl needs so long to start. */
 const START = SECOND / 5;
+/**
+ * Commands whose requests a proxy noted came further apart: by the recorded ages 28 took 26 s. That is time for a pod
+ * to become ready between `rollout restart` and `rollout undo`.
+ */
+const NOTED_START = Math.round((26 * SECOND) / 28);
 /** A watch that says nothing for so long has said everything. */
 const SILENCE = 8 * SECOND;
 /** No command of the recordings takes longer by the clock. */
