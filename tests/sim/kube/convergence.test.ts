@@ -1,12 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decode } from '../../../src/components/apiserver/sim/etcd';
+import { hasEnded } from '../../../src/components/controllers/sim/pods';
 import { membersIn, newestStore } from '../../../src/components/etcd/members';
 import { isRunning } from '../../../src/components/kubelet/sim/containerd';
 import type { KubeletState } from '../../../src/components/kubelet/types';
 import type { Deed } from '../../../src/components/verb';
+import { keyOf } from '../../../src/kube/api';
+import { type BatchJob, endOf } from '../../../src/kube/jobs';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../src/kube/types';
-import { KubeCluster, web } from '../../support/kubeCluster';
+import { batchJob, KubeCluster, web } from '../../support/kubeCluster';
 
 const REPLICAS = 3;
 const MOST = REPLICAS + 1;
@@ -159,32 +162,41 @@ function repeatWatches(cluster: KubeCluster, events: number): void {
     if (kind === 'message' && body.type === 'ApiWatch' && id % 3 === 0) cluster.tell(to, body);
 }
 
-/** A rolling update while one thing after the other goes wrong; fails when it does not come to its end all the same. */
-function arrive(seed: number, faults: readonly Fault[], workload = 'Deployment'): void {
-  const cluster = new KubeCluster({ cluster: CLUSTER, seed, ready: 6 });
-  const witness = new Witness();
+/** Runs a cluster through faults, with a look after each event. */
+function ordeal(cluster: KubeCluster, look: () => void) {
   let over: { readonly at: number; readonly deed: Deed }[] = [];
   const until = (holds: () => boolean, within: number) =>
     cluster.untilTrue(() => {
-      witness.see(cluster);
+      look();
       for (const { at, deed } of over) if (at <= cluster.now) cluster.act(deed);
       over = over.filter(({ at }) => at > cluster.now);
       return holds();
     }, within);
+  const suffer = (faults: readonly Fault[]) => {
+    for (const { kind, target, after, lasts } of faults) {
+      const next = cluster.events.length + after;
+      until(() => cluster.events.length >= next, 100);
+      repeatWatches(cluster, after);
+      const [begins, ends] = FAULTS[kind](target);
+      cluster.act(begins);
+      over.push({ at: cluster.now + lasts / 1_000, deed: ends });
+    }
+    until(() => over.length === 0, 100);
+  };
+  return { until, suffer };
+}
+
+/** A rolling update while one thing after the other goes wrong; fails when it does not come to its end all the same. */
+function arrive(seed: number, faults: readonly Fault[], workload = 'Deployment'): void {
+  const cluster = new KubeCluster({ cluster: CLUSTER, seed, ready: 6 });
+  const witness = new Witness();
+  const { until, suffer } = ordeal(cluster, () => witness.see(cluster));
 
   cluster.type({ do: 'apply', objects: [{ ...version('v1'), kind: workload }] });
   // The real controller, too, counts only the ReplicaSets that it has seen: an update before that may exceed the bound.
   until(() => isDone(cluster, 'v1', workload), 20);
   cluster.act({ do: 'apply', objects: [{ ...version('v2'), kind: workload }] });
-  for (const { kind, target, after, lasts } of faults) {
-    const next = cluster.events.length + after;
-    until(() => cluster.events.length >= next, 100);
-    repeatWatches(cluster, after);
-    const [begins, ends] = FAULTS[kind](target);
-    cluster.act(begins);
-    over.push({ at: cluster.now + lasts / 1_000, deed: ends });
-  }
-  until(() => over.length === 0, 100);
+  suffer(faults);
   // Its first try may have come to nothing.
   cluster.act({ do: 'apply', objects: [{ ...version('v2'), kind: workload }] });
   // What was created or deleted and never seen is waited for up to 5 minutes.
@@ -238,6 +250,64 @@ it('but it does when somebody forces the pod of a node that is cut off', () => {
   expect(after(1)).not.toThrow();
   expect(after(0)).toThrow('one identity twice');
 });
+
+/** A Job whose first pod on each node fails, and whose pods somebody deletes the moment they end. */
+function count(seed: number, faults: readonly Fault[]): void {
+  const images = { work: { exits: 1, after: '1s', first: 1 } };
+  const cluster = new KubeCluster({ cluster: { ...CLUSTER, images }, seed, ready: 6 });
+  const ends = new Map<string, string | undefined>();
+  let revision = 0;
+  let job: BatchJob | undefined;
+  const { until, suffer } = ordeal(cluster, () => {
+    const store =
+      cluster.events.at(-1)?.to.startsWith('etcd/') && newestStore(membersIn(cluster.world));
+    if (!store || store.revision <= revision) return;
+    revision = store.revision;
+    [job] = cluster.stored<BatchJob>('/registry/jobs/');
+    // A pod that ends after its Job is nobody's to count.
+    if (job === undefined || endOf(job) !== null) return;
+    for (const pod of cluster.stored<Pod>('/registry/pods/').filter(hasEnded)) {
+      if (ends.has(keyOf(pod))) continue;
+      ends.set(keyOf(pod), pod.status.phase);
+      const ask = {
+        method: 'DELETE',
+        path: `/api/v1/namespaces/default/pods/${pod.metadata.name}`,
+      };
+      cluster.tell('kubectl/kubectl', { type: 'ASK', ask } as never);
+    }
+  });
+  const spec = { completions: 5, parallelism: 3, backoffLimit: 99 };
+  cluster.type({
+    do: 'apply',
+    objects: [batchJob('j', '', spec, { containers: [{ name: 'c', image: 'work' }] })],
+  });
+  suffer(faults);
+  until(() => job !== undefined && endOf(job) !== null, 1_500);
+  // After a lost answer there may be a pod too many. Whether it counts depends on whether its dismissal got through.
+  const dismissed = cluster.events
+    .flatMap(({ notes }) => notes)
+    .flatMap(({ reason, data }) => (reason === 'jobPodsDismissed' ? data.pods : []));
+  const { succeeded = 0, failed = 0, uncountedTerminatedPods } = job?.status ?? {};
+  for (const [phase, told] of Object.entries({ Succeeded: succeeded, Failed: failed })) {
+    const pods = [...ends.keys()].filter((key) => ends.get(key) === phase);
+    expect(told, phase).toBeLessThanOrEqual(pods.length);
+    expect(told, phase).toBeGreaterThanOrEqual(
+      pods.filter((key) => !dismissed.includes(key)).length,
+    );
+  }
+  expect([succeeded >= spec.completions, uncountedTerminatedPods]).toEqual([true, {}]);
+}
+
+it(
+  'a Job counts each pod once, whatever goes wrong',
+  () => {
+    const faults = fc.array(fault, { minLength: 4, maxLength: 10 });
+    fc.assert(fc.property(fc.nat(1_000), faults, count), {
+      numRuns: process.env.ORRERY_FULL === '1' ? 60 : 2,
+    });
+  },
+  PATIENCE,
+);
 
 it('four pods are replaced in the steps that were recorded of the real controllers', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 3 }, ready: 6 });

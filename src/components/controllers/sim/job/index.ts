@@ -252,7 +252,7 @@ function* manage(work: Work, tally: Tally): Sync<Deeds> {
     return missing > 0 ? yield* create(work, tally, Math.min(missing, MOST)) : {};
   }
   expecting(work, (all) => expectDeletions(all, key, surplus, work.now));
-  work.note('jobPodsDismissed', { job: key, count: surplus.length });
+  work.note('jobPodsDismissed', { job: key, count: surplus.length, pods: surplus.map(keyOf) });
   return yield* deleting(surplus, function* (pod) {
     // The finalizer goes first: a pod that is not wanted has not failed.
     const refused = isTracked(pod) ? yield* untrack(pod) : '';
