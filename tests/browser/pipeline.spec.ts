@@ -35,4 +35,10 @@ test('a switch is turned from the picture, and another is found by the palette',
   await page.getByRole('dialog').getByRole('combobox').fill('flag anonymous');
   await page.getByRole('option', { name: '--anonymous-auth' }).click();
   await expect(page.getByRole('textbox', { name: '--anonymous-auth' })).toBeVisible();
+  await mark.press('/');
+  await page.getByRole('dialog').getByRole('combobox').fill('kube-api-burst');
+  await page.getByRole('option', { name: '--kube-api-burst' }).click();
+  await page.getByRole('textbox', { name: '--kube-api-burst' }).fill('0');
+  await page.getByRole('button', { name: 'Restart with this' }).click();
+  await expect(page.locator('.server-failure')).toContainText('burst is required');
 });

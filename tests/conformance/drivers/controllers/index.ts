@@ -3,7 +3,7 @@ import type { CaseFailure, Driver } from '../types';
 import { FUNCTIONS } from './functions';
 import { JOB_FUNCTIONS } from './jobs';
 import { CONTROLLERS, type ReconcileCase, reconcile } from './reconcile';
-import { recordedDriver } from './recorded';
+import { earlierDriver, recordedDriver } from './recorded';
 
 const ALL: Readonly<Record<string, (given: never) => unknown>> = { ...FUNCTIONS, ...JOB_FUNCTIONS };
 
@@ -15,11 +15,15 @@ interface ControllerCase {
   readonly out?: unknown;
 }
 
-/** Files of cases, and one with runs of the real programs; an older release is no model of ours. */
+/** Files of cases, and those with runs of the real programs. */
 export function controllersDriver(file: unknown): Driver | undefined {
   const { format, about = '' } = file as { readonly format: string; readonly about?: string };
   if (format !== 'recorded/1') return casesDriver;
-  return about.includes('1.34') ? recordedDriver : undefined;
+  return about.includes('1.34')
+    ? recordedDriver
+    : about.includes('1.20')
+      ? earlierDriver
+      : undefined;
 }
 
 const casesDriver: Driver = Object.assign(

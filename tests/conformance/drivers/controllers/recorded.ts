@@ -1,3 +1,4 @@
+import type { PersistentVolumeClaim } from '../../../../src/kube/storage';
 import type {
   Deployment,
   KubeEvent,
@@ -24,11 +25,16 @@ const template = (image: string) => ({
 });
 
 /** The recorded Deployment: 4 pods, a second version, and a third one that never becomes ready. */
-function play(): { readonly room: Room; readonly afterSecond: readonly string[] } {
+function play(release?: string): { readonly room: Room; readonly afterSecond: readonly string[] } {
   const spec = { replicas: 4, selector: { matchLabels: { app: 'web' } }, template: template('v1') };
   const web = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec };
   const controllers = ['deployment-controller', 'replicaset-controller'];
-  const room = new Room(controllers, '2026-01-01T00:00:00Z', [web as unknown as Deployment]);
+  const room = new Room(
+    controllers,
+    '2026-01-01T00:00:00Z',
+    [web as unknown as Deployment],
+    release,
+  );
   room.settle('Ready');
   const first = scalings(room).length;
   room.patch(WEB, { spec: { template: template('v2') } });
@@ -53,9 +59,41 @@ function scalings(room: Room): string[] {
 
 const ON_N1 = { ...template('v1').spec, nodeName: 'n1' };
 
-function roomOf(controller: string, objects: readonly object[]): Room {
+function roomOf(controller: string, objects: readonly object[], release?: string): Room {
   const whole = objects.map((one) => ({ apiVersion: 'v1', ...one }) as KubeObject);
-  return new Room(CONTROLLERS[controller] ?? [], '2026-01-01T00:00:00Z', whole);
+  return new Room(CONTROLLERS[controller] ?? [], '2026-01-01T00:00:00Z', whole, release);
+}
+
+function stalled(room: Room): CaseFailure | null {
+  const sizes = room.objects<ReplicaSet>('ReplicaSet').map(({ spec }) => spec.replicas);
+  const { conditions = [] } = room.object<Deployment>(WEB)?.status ?? {};
+  const told = conditions.map(({ type, status, reason }) => [type, status, reason]).sort();
+  const expected = [
+    ['Available', 'True', 'MinimumReplicasAvailable'],
+    ['Progressing', 'False', 'ProgressDeadlineExceeded'],
+  ];
+  return differ('sizes', [0, 2, 3], sizes.sort()) ?? differ('conditions', expected, told);
+}
+
+/** Ready, the number of taints and whether the pod is Terminating, after each of these pauses. */
+function silentAfter(pauses: readonly number[], release?: string): string[] {
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+  const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 }];
+  const room = roomOf(
+    'node-lifecycle',
+    [
+      ...['n1', 'n2'].map((name) => ({ kind: 'Node', metadata: { name }, spec: {}, status })),
+      { kind: 'Pod', metadata: { name: 'victim' }, spec: { ...ON_N1, tolerations }, status },
+    ],
+    release,
+  );
+  room.silence(['n1']);
+  return pauses.map((seconds) => {
+    room.advance(seconds);
+    const node = room.object<Node>('Node n1');
+    const isGoing = room.object('Pod default/victim')?.metadata.deletionTimestamp !== undefined;
+    return `${node?.status.conditions?.[0]?.status} ${node?.spec.taints?.length ?? 0} ${isGoing}`;
+  });
 }
 
 const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure | null>> = {
@@ -72,15 +110,7 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
   },
   'stalled-rollout': () => {
     played ??= play();
-    const { room } = played;
-    const sizes = room.objects<ReplicaSet>('ReplicaSet').map(({ spec }) => spec.replicas);
-    const { conditions = [] } = room.object<Deployment>(WEB)?.status ?? {};
-    const told = conditions.map(({ type, status, reason }) => [type, status, reason]).sort();
-    const expected = [
-      ['Available', 'True', 'MinimumReplicasAvailable'],
-      ['Progressing', 'False', 'ProgressDeadlineExceeded'],
-    ];
-    return differ('sizes', [0, 2, 3], sizes.sort()) ?? differ('conditions', expected, told);
+    return stalled(played.room);
   },
   namespace: () => {
     const namespace = 'shop';
@@ -98,19 +128,7 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
     return differ('objects before and after 5 s and 10 s', [3, 2, 2, 0], left);
   },
   'node-silent': () => {
-    const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-    const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 }];
-    const room = roomOf('node-lifecycle', [
-      ...['n1', 'n2'].map((name) => ({ kind: 'Node', metadata: { name }, spec: {}, status })),
-      { kind: 'Pod', metadata: { name: 'victim' }, spec: { ...ON_N1, tolerations }, status },
-    ]);
-    room.silence(['n1']);
-    const seen = [49.5, 1, 9, 1, 20].map((seconds) => {
-      room.advance(seconds);
-      const node = room.object<Node>('Node n1');
-      const isGoing = room.object('Pod default/victim')?.metadata.deletionTimestamp !== undefined;
-      return `${node?.status.conditions?.[0]?.status} ${node?.spec.taints?.length ?? 0} ${isGoing}`;
-    });
+    const seen = silentAfter([49.5, 1, 9, 1, 20]);
     const expected = [
       'True 0 false',
       'Unknown 2 false',
@@ -154,13 +172,121 @@ function boundsOf(room: Room): readonly [number, number] {
   return [most, least];
 }
 
-export const recordedDriver: Driver = Object.assign(
-  (testCase: Record<string, unknown>): CaseFailure | null => {
-    const invariant = testCase as unknown as Invariant;
-    return INVARIANTS[invariant.id]?.(invariant) ?? null;
+let earlier: ReturnType<typeof play> | null = null;
+
+/** The recorded StatefulSet: three pods, each with a claim for which there is no volume; then one pod. */
+function database(): Room {
+  const claim = {
+    metadata: { name: 'data' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  };
+  const spec = {
+    replicas: 3,
+    selector: { matchLabels: { app: 'web' } },
+    template: template('v1'),
+    volumeClaimTemplates: [claim],
+  };
+  const room = roomOf(
+    'statefulset',
+    [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }],
+    '1.20',
+  );
+  room.settle('Ready');
+  room.patch('StatefulSet default/db', { spec: { replicas: 1 } });
+  room.settle('Ready');
+  room.finishTerminating();
+  room.settle('Ready');
+  return room;
+}
+
+/** The same runs of 1.20. */
+const EARLIER: typeof INVARIANTS = {
+  'rollout-4-25-25': ({ sequence }) => {
+    earlier ??= play('1.20');
+    const said = earlier.afterSecond.map((message) =>
+      message.replace(
+        /^Scaled (\w+) replica set \S+ (.*), 1$/,
+        (_, way, size) => `${way} ${way === 'up' ? 'new' : 'old'} ${size}`,
+      ),
+    );
+    return differ('sizes, and bounds', [sequence, [5, 3]], [said, boundsOf(earlier.room)]);
   },
-  {
-    lacks: ({ id, name }: Record<string, unknown>) =>
-      typeof id === 'string' && id in INVARIANTS ? '' : String(id ?? `a look at the run ${name}`),
+  'stalled-rollout': () => {
+    earlier ??= play('1.20');
+    return stalled(earlier.room);
   },
-);
+  'event-aggregation': () => {
+    earlier ??= play('1.20');
+    const last = scalings(earlier.room)
+      .at(-1)
+      ?.replace(/web-\w+/, 'X');
+    return differ(
+      'the last event',
+      '(combined from similar events): Scaled up replica set X to 2, 3',
+      last,
+    );
+  },
+  'node-silent': () =>
+    differ(
+      'around 40 s, 45 s and 55 s',
+      ['True 0 false', 'Unknown 1 false', 'Unknown 2 false', 'Unknown 2 false', 'Unknown 2 true'],
+      silentAfter([39.5, 1, 5, 9, 1], '1.20'),
+    ),
+  'statefulset-order': () => {
+    const said = database()
+      .happened()
+      .filter(({ what }) => what === 'create' || what === 'remove')
+      .map(({ what, object }) => `${what} ${object.metadata.name}`);
+    const made = [0, 1, 2].flatMap((n) => [`create data-db-${n}`, `create db-${n}`]);
+    return differ('claims and pods', [...made, 'remove db-2', 'remove db-1'], said);
+  },
+  'pv-smallest-fit': () => {
+    const accessModes = ['ReadWriteOnce'];
+    const room = roomOf(
+      'persistentvolume',
+      [
+        ...[0, 1, 2].map((n) => ({
+          kind: 'PersistentVolumeClaim',
+          metadata: { name: `data-db-${n}` },
+          spec: { accessModes, resources: { requests: { storage: '1Gi' } } },
+          status: { phase: 'Pending' },
+        })),
+        ...[5, 2].map((n) => ({
+          kind: 'PersistentVolume',
+          metadata: { name: `pv-${n}` },
+          spec: { accessModes, capacity: { storage: `${n}Gi` }, hostPath: { path: '/data' } },
+          status: { phase: 'Available' },
+        })),
+      ],
+      '1.20',
+    );
+    const [first = 0, later = 0] = [5, 30].map((seconds) => {
+      room.advance(seconds);
+      return room.objects<KubeEvent>('Event').find(({ reason }) => reason === 'FailedBinding')
+        ?.count;
+    });
+    const bound = room
+      .objects<PersistentVolumeClaim>('PersistentVolumeClaim')
+      .map(({ spec }) => spec.volumeName ?? '');
+    return differ(
+      'volumes, and refusals in 30 s',
+      ['pv-2', 'pv-5', '', 2],
+      [...bound, later - first],
+    );
+  },
+};
+
+const driverOf = (known: typeof INVARIANTS): Driver =>
+  Object.assign(
+    (testCase: Record<string, unknown>): CaseFailure | null => {
+      const invariant = testCase as unknown as Invariant;
+      return known[invariant.id]?.(invariant) ?? null;
+    },
+    {
+      lacks: ({ id, name }: Record<string, unknown>) =>
+        typeof id === 'string' && id in known ? '' : String(id ?? `a look at the run ${name}`),
+    },
+  );
+
+export const recordedDriver = driverOf(INVARIANTS);
+export const earlierDriver = driverOf(EARLIER);
