@@ -1,7 +1,17 @@
 import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
-import { owners, ownersPicture, replicas, rollout } from './controllers/page/panels';
+import {
+  lanes,
+  managers,
+  managersPicture,
+  owners,
+  ownersPicture,
+  queue,
+  queuePicture,
+  replicas,
+  rollout,
+} from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
@@ -23,6 +33,9 @@ export const PANELS = [
   board,
   picture,
   pipeline,
+  lanes,
+  queuePicture,
+  managersPicture,
   stations,
   ownersPicture,
   copiesPicture,
@@ -38,6 +51,8 @@ export const FIGURES = [
   map,
   replicas,
   rollout,
+  queue,
+  managers,
   placement,
   owners,
   copies,

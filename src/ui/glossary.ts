@@ -291,6 +291,15 @@ export const TERMS: readonly Term[] = [
     lesson: 'work-queue',
   },
   {
+    name: { en: 'worker', ko: '워커' },
+    does: {
+      en: 'is the part of a controller that handles one key at a time.',
+      ko: '컨트롤러 안에서 키를 한 번에 하나씩 처리해요.',
+    },
+    lesson: 'work-queue',
+    topic: 'controllers',
+  },
+  {
     name: { en: 'lease', ko: '리스' },
     does: { en: 'runs out unless somebody renews it.', ko: '갱신하지 않으면 끝나요.' },
     lesson: 'one-binary',

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
+import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
+import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import { fetchAnswers } from '../../src/components/list';
@@ -11,7 +13,7 @@ import { marksOf, NARROW, WIDE } from '../../src/ui/Sheets';
 import { partsFor } from '../support/parts';
 import { SEEDS, SHIPPED, told } from './shipped';
 
-/** Lessons on the figures `owners` and `copies`: their pictures say what their words do, after the task as well. */
+/** Lessons on figures of sheets: their pictures say what their words do, after the task as well. */
 
 const components = await fetchAnswers();
 const lesson = (id: string) =>
@@ -19,7 +21,10 @@ const lesson = (id: string) =>
 
 /** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
 function pictureAt(history: History, at: number, layers?: readonly string[]): string {
-  const { sheets } = history.input.scenario.figure === 'owners' ? owners : copies;
+  const { sheets } =
+    [owners, copies, queue, managers].find(
+      (one) => one.sheets.name === history.input.scenario.figure,
+    ) ?? expect.fail('it has another figure');
   const step = history.stepAt(at + 1);
   const moment = { history, at, step, world: history.worldAt(step) };
   const instant = { at, objects: new Map(sceneryOf(history, sheets.name, components)(moment)) };
@@ -80,7 +85,28 @@ test('zero-of-three waits for the next try when the quota has gone', () => {
   expect(after(17)).toContain('3/3 CPU, memory: not stated');
 });
 
+test.each(SEEDS)('work-queue shows one key for five changes, then the ladder, seed %i', (seed) => {
+  const [waits, taken, asked, once, looked, failed, thrice] = picturesOf('work-queue', seed);
+  expect(waits).toMatch(/Worker web wants 3 web blog$/);
+  expect(taken).toMatch(/empty Worker 3 wanted 2 there web$/);
+  expect(asked).toMatch(/queue \? Worker 3 wanted 2 there (web wants \d ){5}web$/);
+  expect(once).toMatch(/wants 8 web added 5 times web$/);
+  expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
+  expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
+  expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);
+});
+
+test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
+  const [, both, asked, taken, , options] = picturesOf('one-binary', seed);
+  expect(both).toMatch(/Copy 1 works .* Copy 2 stands by .* Lease: Copy 1 15 s left/);
+  expect(asked).toMatch(/Copy 1 stopped .* Lease: Copy 1 +(\S+ Running ){2}missing$/);
+  expect(taken).toMatch(/Copy 2 works .* Lease: Copy 2 .* nobody: (1[5-9]|20)\b.* Pending$/);
+  expect(options).toContain('--leader-elect-lease-duration=15s');
+});
+
 test.each([
+  ['work-queue', /\+2 pods web, in one look/],
+  ['one-binary', /Copy 1 works .* Copy 2 stands by/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
 ])('%s tells the result of its task only when the picture has it', (id, result) => {

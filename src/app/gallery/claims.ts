@@ -237,6 +237,36 @@ const controllers: readonly Claim[] = [
     },
     margin: null,
   },
+  {
+    code: 'C4',
+    topic: { en: 'One binary', ko: '바이너리 하나' },
+    claim: {
+      en: 'Controllers are logically separate, but compiled into one binary and run as one process.',
+      ko: '논리적으로는 개별 프로세스지만 한 바이너리, 한 프로세스로 실행된다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'C5',
+    topic: { en: 'Its options', ko: '옵션 보기' },
+    claim: {
+      en: 'kubectl shows the controller manager’s options.',
+      ko: 'kubectl로 controller manager 옵션을 알 수 있다.',
+    },
+    margin: { en: 'From its pod’s command line.', ko: '그 파드의 명령줄에 적혀 있어요.' },
+  },
+  {
+    code: 'C6',
+    topic: { en: 'The queue', ko: '큐' },
+    claim: {
+      en: 'A new controller becomes a structure that is put into the manager’s queue and run.',
+      ko: '새 컨트롤러의 구조체를 큐에 넣어 실행한다.',
+    },
+    margin: {
+      en: 'Each controller has its own queue, and what stands in it are keys of objects.',
+      ko: '큐는 컨트롤러마다 따로 있고, 그 안에는 오브젝트의 키가 들어가요.',
+    },
+  },
 ];
 
 export const chapters: readonly Chapter[] = [

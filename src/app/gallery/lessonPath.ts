@@ -52,7 +52,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Small loops compare what is with what should be.',
       ko: '작은 루프들이 실제 상태와 원하는 상태를 비교해요.',
     },
-    lessons: [],
+    lessons: ['work-queue'],
   },
   {
     name: { en: 'When machines die', ko: '머신이 죽으면' },
@@ -60,7 +60,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Telling silence from death takes time.',
       ko: '조용한 것과 죽은 것을 가리는 데는 시간이 걸려요.',
     },
-    lessons: [],
+    lessons: ['one-binary'],
   },
   {
     name: { en: 'The gate and the memory', ko: '관문과 기억' },

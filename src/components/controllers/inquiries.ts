@@ -4,6 +4,7 @@ import { storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { short } from '../explanation';
+import { lanesAt, managersAt, queueAt } from './lanes';
 import { type Chain, chainOf, makesPods, type Owner } from './ownerChain';
 import { controllerOf } from './sim/owning';
 import type { ControllersState } from './types';
@@ -18,12 +19,19 @@ export interface OwnersView extends Chain {
 
 export const answers = {
   kinds: ['controllers'],
-  questions: {},
+  questions: { lanes: (moment, _ask: object) => lanesAt(moment) },
   scenery(moment, { figure }) {
-    const view = figure === 'owners' ? ownersAt(moment) : null;
-    return view === null ? [] : [['owners', view] as const];
+    const view = SCENERY[figure]?.(moment) ?? null;
+    return view === null ? [] : [[figure, view] as const];
   },
 } satisfies Answers;
+
+/** By the names of the figures. */
+const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
+  owners: ownersAt,
+  queue: queueAt,
+  managers: (moment) => managersAt(moment, ownersAt(moment)),
+};
 
 function ownersAt({ world, history }: Moment): OwnersView | null {
   const objects = storedObjects(newestStore(membersIn(world)));

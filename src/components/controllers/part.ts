@@ -21,6 +21,22 @@ export const controllers: SimPart = {
       starts: true,
     })),
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeFrom: 'controllers',
+  outcome: ({ world }) => ({
+    get queues() {
+      const running = [...world.entities].flatMap(([id, { state }]) =>
+        id.startsWith('controllers/')
+          ? Object.entries((state as ControllersState).controllers)
+          : [],
+      );
+      return Object.fromEntries(
+        running.map(([name, { queue }]) => [
+          name,
+          { waiting: queue.waiting.length + queue.again.length, delayed: queue.delayed.length },
+        ]),
+      );
+    },
+  }),
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('controllers/'))

@@ -37,3 +37,53 @@ export const ownersPicture = panel({
   offered: ({ kube }) => kube !== null,
   load: async () => ({ default: (await import('./OwnersFigure')).OwnersPanel }),
 });
+
+/** Controllers as lanes of one process. */
+export const lanes = panel({
+  name: 'controllers',
+  title: { en: 'Controllers', ko: '컨트롤러' },
+  area: 'main',
+  least: { width: 680, height: 360 },
+  half: { width: 340, height: 340 },
+  isLong: true,
+  insteadOf: 'cluster',
+  offered: ({ kube }) => kube !== null,
+  asked: {
+    open: { en: 'Show the controllers and their queues', ko: '컨트롤러와 큐 보기' },
+    close: { en: 'Close the controllers', ko: '컨트롤러 닫기' },
+    words: 'lanes work queue worker backoff cache lease 작업 큐 워커 캐시 리스',
+  },
+  load: () => import('./lanes/LanesPanel'),
+});
+
+/** One of these lanes, from near by. Without `keys` the queue does not tell what is in it. */
+export const queue = figure({
+  name: 'queue',
+  layers: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./lanes/QueueFigure'),
+});
+
+export const queuePicture = panel({
+  ...ownersPicture,
+  name: 'queue',
+  figure: 'queue',
+  load: async () => ({ default: (await import('./lanes/QueueFigure')).QueuePanel }),
+});
+
+/** The process around the lanes, a second copy of it, and their lease. */
+export const managers = figure({
+  name: 'managers',
+  layers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns', 'options'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./lanes/ManagersFigure'),
+});
+
+export const managersPicture = panel({
+  ...ownersPicture,
+  name: 'managers',
+  figure: 'managers',
+  load: async () => ({ default: (await import('./lanes/ManagersFigure')).ManagersPanel }),
+});

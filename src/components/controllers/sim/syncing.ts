@@ -241,7 +241,9 @@ export function occupy(turn: ManagerTurn, { name }: Controller): void {
     if (taken === null) return;
     const [rest, key] = taken;
     const number = syncs + 1;
-    const syncing = { key, number, since: turn.now, known: null, heard: [] };
+    // A slowed worker reads at once and acts late, so what changes meanwhile takes another sync.
+    const known = name in turn.state.syncTime ? knownTo(turn, name) : null;
+    const syncing = { key, number, since: turn.now, known, heard: [] };
     setState(turn, name, { queue: rest, syncs: number, because: because.without(key) });
     setWorker(turn, name, worker, 'TAKEN', syncing);
     const body: SyncBody = { type: 'SYNC', controller: name, worker, number };
@@ -253,6 +255,12 @@ export function occupy(turn: ManagerTurn, { name }: Controller): void {
       because.get(key),
     );
   }
+}
+
+function knownTo(turn: ManagerTurn, name: string): NonNullable<Syncing['known']> {
+  const { connection, controlled } = turn.state;
+  const caches = { informers: connection.informers, controlled };
+  return { at: turn.now, caches, memory: stateOf(turn, name).memory };
 }
 
 function workerOf(turn: ManagerTurn, name: string, worker: number): Worker {
@@ -279,9 +287,7 @@ export function begin(turn: ManagerTurn, controller: Controller): void {
   const { name } = controller;
   const { syncing } = workerOf(turn, name, worker);
   assert(syncing !== null, 'a worker begins with a key');
-  const { connection, controlled } = turn.state;
-  const caches = { informers: connection.informers, controlled };
-  const known = { at: turn.now, caches, memory: stateOf(turn, name).memory };
+  const known = { ...(syncing.known ?? knownTo(turn, name)), at: turn.now };
   const run = new Run(turn, controller, worker, { ...syncing, known, heard: [] });
   run.begin(true);
   settle(turn, run);

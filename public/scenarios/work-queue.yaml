@@ -1,0 +1,172 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: work-queue
+  title: { en: Keys in a queue, ko: 큐에는 키가 들어간다 }
+  summary: &takeaway
+    en: A controller does not ask what happened. It asks what is missing now.
+    ko: 컨트롤러는 무슨 일이 있었는지 묻지 않아요. 지금 무엇이 모자란지 봐요.
+  question: { en: Five changes. Five times the work?, ko: 다섯 번 바뀌면 일도 다섯 번 할까요? }
+  topic: controllers
+  level: 2
+  minutes: 3
+seed: 42
+until: 46s
+rate: 1
+cluster:
+  etcd: { members: 1 }
+  nodes: [{ name: node-a, images: ["nginx:1.27"] }]
+  controllers:
+    flags: { concurrent-replicaset-syncs: 1 }
+    syncTime: { replicaset-controller: 1s }
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: &pod { containers: [{ name: main, image: "nginx:1.27" }] }
+  # It keeps the worker busy: a free one would take web in the instant in which it comes.
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: blog }
+    spec:
+      replicas: 1
+      selector: { matchLabels: { app: blog } }
+      template: { metadata: { labels: { app: blog } }, spec: *pod }
+timeline:
+  - at: 16s
+    do: request
+    method: PATCH
+    path: &blog /apis/apps/v1/namespaces/default/replicasets/blog
+    headers: &merge { content-type: application/merge-patch+json }
+    body: { metadata: { labels: { team: a } } }
+  - { at: 16300ms, do: scale, object: replicaset/web, replicas: 3 }
+  - { at: 17200ms, do: scale, object: replicaset/web, replicas: 4 }
+  - { at: 17300ms, do: scale, object: replicaset/web, replicas: 5 }
+  - { at: 17400ms, do: scale, object: replicaset/web, replicas: 6 }
+  - { at: 17500ms, do: scale, object: replicaset/web, replicas: 7 }
+  - { at: 17600ms, name: fifth, do: scale, object: replicaset/web, replicas: 8 }
+  - { at: 25s, do: scale, object: replicaset/web, replicas: 9 }
+  - { at: 25300ms, name: down, do: crash, target: apiserver }
+  - { at: 28200ms, do: restart, target: apiserver }
+  # For the task.
+  - at: 40s
+    do: request
+    method: PATCH
+    path: *blog
+    headers: *merge
+    body: { metadata: { labels: { team: b } } }
+moments:
+  again: { when: { event: &done { type: synced, where: { key: default/web } }, after: fifth } }
+  five: { when: { event: { type: tooFewReplicas, where: { count: 5 } }, after: again } }
+  failed: { when: { event: *done, after: down } }
+  twice: { when: { event: *done, after: failed } }
+  thrice: { when: { event: *done, after: twice } }
+poster: 17900ms
+expect:
+  - { at: 17900ms, path: &waiting queues.replicaset-controller.waiting, equals: 1 }
+  - { at: { moment: thrice }, path: queues.replicaset-controller.delayed, equals: 1 }
+  - { path: pods.labels.app=web.active, equals: 9 }
+figure: queue
+lesson:
+  - from: 16200ms
+    stop: 16600ms
+    show: [changes, queue, keys, worker]
+    clauses:
+      - en: "`web` changes while a controller’s worker is busy."
+        ko: "컨트롤러의 워커가 바쁜 사이에 `web`이 바뀌어요."
+      - en: "Only its key, the name, goes into the work queue."
+        ko: "작업 큐에는 키, 곧 이름만 들어가요."
+        when: 16600ms
+    noteRef: C6
+  - stop: 17150ms
+    show: [queue, keys, worker, counts]
+    clauses:
+      - en: The worker takes the name.
+        ko: 워커가 이름을 꺼내요.
+      - en: It compares what is with what should be.
+        ko: 실제와 원하는 상태를 비교해요.
+        when: 17150ms
+    noteRef: C6
+  - stop: 17800ms
+    show: [changes, queue, worker, counts]
+    clauses:
+      - en: "While it works, `web` changes five more times."
+        ko: "일하는 동안 `web`이 다섯 번 더 바뀌어요."
+        when: 17800ms
+    noteRef: C6
+    ask:
+      kind: choice
+      at: queue
+      question: { en: How often is its name in the queue now?, ko: 지금 큐에는 그 이름이 몇 번 있을까요? }
+      reveal: 17900ms
+      options:
+        - text: { en: Five times, ko: 다섯 번 }
+          if: { at: reveal, path: *waiting, equals: 5 }
+          because:
+            { en: "It keeps names, and each name once.", ko: "큐에는 이름만, 그것도 한 번씩만 있어요." }
+        - text: { en: Once, ko: 한 번 }
+          if: { at: reveal, path: *waiting, equals: 1 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+        - text: { en: "Not at all: the worker has it", ko: "없어요, 워커가 쥐고 있으니까요" }
+          because:
+            { en: Then the changes would be missed., ko: 그러면 그 변화들을 놓치게 돼요. }
+  - stop: 17900ms
+    answers: true
+    show: [changes, queue, keys, worker, counts]
+    clauses:
+      - en: Once. A name that waits already gets no second place.
+        ko: 한 번이에요. 이미 기다리는 이름은 또 줄을 서지 않아요.
+        when: 17900ms
+    noteRef: C6
+  - stop: { moment: five }
+    show: [queue, keys, worker, counts, server]
+    clauses:
+      - en: One more look covers all five changes.
+        ko: 한 번 더 보면 다섯 변화가 다 보여요.
+        when: { moment: again }
+      - en: It asks the API server for what is missing now.
+        ko: 지금 모자란 만큼 API 서버에 요청해요.
+        when: { moment: five }
+    noteRef: C6
+  - from: 25400ms
+    stop: { moment: failed }
+    show: [queue, keys, worker, counts, server, ladder]
+    clauses:
+      - en: Next time the API server is down.
+        ko: 다음번에는 API 서버가 꺼져 있어요.
+      - en: The look fails, and the name comes back after a wait.
+        ko: 실패한 이름은 잠시 기다렸다 다시 와요.
+        when: { moment: failed }
+    noteRef: C6
+  - stop: { moment: thrice }
+    through: [{ moment: failed, plus: 100ms }, { moment: twice, plus: 100ms }]
+    clauses:
+      - en: It fails again, and again.
+        ko: 실패하고 또 실패해요.
+        when: { moment: twice }
+      - en: Each wait is twice as long as the last.
+        ko: 기다림은 두 배씩 길어져요.
+        when: { moment: thrice }
+    noteRef: C6
+closing:
+  takeaway: *takeaway
+  note: C6
+  card:
+    en: Each controller has its own queue of keys. This one was given one slow worker; really it has five quick ones.
+    ko: 키를 담는 큐는 컨트롤러마다 따로 있어요. 여기서는 느린 워커 하나였지만 실제로는 빠른 워커가 다섯이에요.
+  challenge:
+    en: Delete two pods while the worker is busy.
+    ko: 워커가 바쁠 때 파드 둘을 지워 보세요.
+  because:
+    en: Both pods put their owner’s name into the queue. One look found two missing.
+    ko: 두 파드 모두 소유자의 이름을 큐에 넣었어요. 한 번 보고 둘이 모자란 것을 알았어요.
+  deeds:
+    - label: { en: Delete two pods, ko: 파드 둘 지우기 }
+      at: 40100ms
+      after: 2200ms
+      actions: [{ do: delete, object: pod, selector: app=web, first: 2 }]

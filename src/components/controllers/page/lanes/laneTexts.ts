@@ -1,0 +1,207 @@
+import { printDuration } from '../../../../ui/narration';
+import type { Copy, Key, Lag, LanesView } from '../../lanes';
+
+/** The words of the lanes, and of the two figures that show a part of them. A pair is a name and its why. */
+type Named = readonly [name: string, why: string];
+
+const en = {
+  cache: [
+    'Cache',
+    'A controller reads copies of the objects. Watches keep them fresh, a little late.',
+  ] as Named,
+  queue: [
+    'Work queue',
+    'Each controller has its own. It holds keys: names of objects, each once.',
+  ] as Named,
+  worker: [
+    'Worker',
+    'A worker takes one key, reads that object anew and mends what differs.',
+  ] as Named,
+  later: [
+    'Later',
+    'Keys that will return to the queue: after a failure, or at a planned time.',
+  ] as Named,
+  last: ['Last look', 'The key that a worker has finished within the last five seconds.'] as Named,
+  idle: [
+    'Idle',
+    'These have nothing to do but their rounds. Choose one to unfold its lane.',
+  ] as Named,
+  off: [
+    'Switched off',
+    'Left out by --controllers. Its objects are still stored, and nobody acts on them.',
+  ] as Named,
+  changes: [
+    'Changes',
+    'The API server reports every change. Only the name is kept of it.',
+  ] as Named,
+  server: ['API server', 'A worker changes nothing itself. It asks the API server.'] as Named,
+  ladder: [
+    'Wait after a failure',
+    'The wait grows with each failure in a row. One success resets it.',
+  ] as Named,
+  missing: ['missing', 'A pod is wanted here. Only a working controller can create it.'] as Named,
+  roles: {
+    leads: [
+      'works',
+      'This copy runs the controllers. If it cannot renew its lease, it exits.',
+    ] as Named,
+    standsBy: [
+      'stands by',
+      'It runs no controller. It takes over when it has seen no renewal for the whole length of the lease.',
+    ] as Named,
+    stopped: [
+      'stopped',
+      'The process has ended, and with it all its controllers, queues and caches.',
+    ] as Named,
+    paused: ['frozen', 'It does nothing, and does not notice that time passes.'] as Named,
+  },
+  givesUp: (seconds: number) => `gives up in ${seconds} s`,
+  unrenewed: (seconds: number) => `no renewal for ${seconds} s`,
+  lease: 'Lease',
+  left: (seconds: number): string => (seconds > 0 ? `${seconds} s left` : 'run out'),
+  leased: (holder: string, duration: string) =>
+    `An object in the API server, signed by ${holder || 'nobody'}. Each renewal holds for ${duration}. The others count from when they saw it.`,
+  copy: (number: number) => `Copy ${number}`,
+  others: (count: number) => `${count} more`,
+  inside: (name: string) => `${name}: a loop with a queue of its own, inside this one process.`,
+  lane: (name: string, workers: number, syncs: number) =>
+    `${name}. Workers: ${workers}. Looks since this copy began to lead: ${syncs}.`,
+  fresh: 'current',
+  filling: 'filling',
+  behind: (count: number) => `${count} behind`,
+  lag: ({ name, behind, isFilled }: Lag): string =>
+    isFilled
+      ? `${name}: ${behind} changed in etcd, and it has not heard yet.`
+      : `${name}: not listed yet, so the workers wait.`,
+  current: (names: string) => `etcd has nothing newer than its copies of: ${names}.`,
+  round: 'everything',
+  waits: ({ key, adds, isHeld }: Key) =>
+    `${key} waits ${isHeld ? 'until the worker that has it is done' : 'for a free worker'}.${adds > 1 ? ` It was added ${adds} times, and stands here once.` : ''}`,
+  added: (adds: number) => `added ${adds} times`,
+  works: (key: string, asks: string) =>
+    `A worker has ${key}, and no other gets it meanwhile.${asks && ` It awaits the answer to ${asks}`}`,
+  failed: ({ key, failures, error }: Key) =>
+    `${key} comes back later. Failures in a row: ${failures}. ${error}`,
+  planned: (key: string) =>
+    `Nothing has failed: the controller has planned another look at ${key}.`,
+  rung: (failures: number, wait: string) =>
+    `After failure ${failures} in a row, a key waits ${wait}.`,
+  finished: (key: string, error: string): string =>
+    error ? `The look at ${key} failed: ${error}` : `The look at ${key} ended without an error.`,
+  empty: 'empty',
+  free: 'free',
+  wants: 'wanted',
+  has: 'there',
+  sees: 'What the worker read when it took the name. Later changes are for its next look.',
+  scaled: (name: string, replicas: number) => `${name} wants ${replicas}`,
+  pod: (isDeleted: boolean): string => (isDeleted ? 'deleted' : 'changed'),
+  brought: (name: string, key: string) => `A change of ${name} has added the key ${key}.`,
+  asked: (pods: number) =>
+    `${pods > 0 ? '+' : '−'}${Math.abs(pods)} ${Math.abs(pods) === 1 ? 'pod' : 'pods'}`,
+  inOneLook: (name: string) => `${name}, in one look`,
+  down: 'down',
+  runs: (pod: string) => `${pod} is run by the kubelet of its node, with or without controllers.`,
+  worked: (copy: string, length: string) => `${copy} has run the controllers for ${length}.`,
+  nobody: (length: string) => `nobody: ${length}`,
+  gap: 'No copy ran the controllers. Nothing was repaired meanwhile.',
+  command:
+    'The command line in the pod, as kubectl has read it. An option that is not there has its default.',
+  hint: 'Click anything to see why it is so.',
+};
+
+const ko: typeof en = {
+  cache: ['캐시', '컨트롤러는 오브젝트의 사본을 읽어요. 워치가 조금 늦게 사본을 갱신해요.'],
+  queue: ['작업 큐', '컨트롤러마다 하나씩 있어요. 키, 곧 오브젝트의 이름이 한 번씩만 들어가요.'],
+  worker: ['워커', '키를 하나 꺼내 그 오브젝트를 새로 읽고 다른 점을 고쳐요.'],
+  later: ['나중에', '실패했거나 예약해 둔 키예요. 때가 되면 큐로 돌아가요.'],
+  last: ['방금 본 키', '지난 5초 안에 워커가 끝낸 키예요.'],
+  idle: ['쉬는 중', '정기 점검 말고는 할 일이 없어요. 하나를 고르면 레인이 펼쳐져요.'],
+  off: ['꺼짐', '--controllers에서 빠졌어요. 오브젝트는 저장되지만 아무도 처리하지 않아요.'],
+  changes: ['변화', 'API 서버는 모든 변화를 알려요. 그중 이름만 남겨요.'],
+  server: ['API 서버', '워커는 직접 바꾸지 않고 API 서버에 요청해요.'],
+  ladder: ['실패한 뒤의 기다림', '연달아 실패할수록 길어져요. 한 번 성공하면 처음으로 돌아가요.'],
+  missing: ['빈자리', '파드가 있어야 할 자리예요. 일하는 컨트롤러만 만들 수 있어요.'],
+  roles: {
+    leads: ['일하는 중', '이쪽이 컨트롤러를 돌려요. 리스를 갱신하지 못하면 스스로 끝나요.'],
+    standsBy: ['대기 중', '컨트롤러를 돌리지 않아요. 리스 길이만큼 갱신을 못 보면 이어받아요.'],
+    stopped: ['정지', '프로세스가 끝나서 컨트롤러와 큐, 캐시도 모두 사라졌어요.'],
+    paused: ['얼어 있음', '아무 일도 하지 않고 시간이 가는 것도 몰라요.'],
+  },
+  givesUp: (seconds) => `${seconds}초 뒤 포기`,
+  unrenewed: (seconds) => `${seconds}초째 갱신 없음`,
+  lease: '리스',
+  left: (seconds) => (seconds > 0 ? `${seconds}초 남음` : '끝남'),
+  leased: (holder, duration) =>
+    `API 서버에 있는 오브젝트예요. 보유자: ${holder || '없음'}. 갱신하면 ${duration} 동안 유효해요. 다른 쪽은 갱신을 본 때부터 세요.`,
+  copy: (number) => `사본 ${number}`,
+  others: (count) => `그 밖에 ${count}개`,
+  inside: (name) => `${name}: 이 프로세스 안에서 자기 큐를 가지고 도는 루프예요.`,
+  lane: (name, workers, syncs) =>
+    `${name}. 워커는 ${workers}개이고, 리더가 된 뒤 ${syncs}번 살펴봤어요.`,
+  fresh: '최신',
+  filling: '채우는 중',
+  behind: (count) => `${count}개 뒤처짐`,
+  lag: ({ name, behind, isFilled }) =>
+    isFilled
+      ? `${name}: etcd에서 ${behind}개가 바뀌었는데 아직 못 들었어요.`
+      : `${name}: 아직 목록을 못 받아서 워커가 기다려요.`,
+  current: (names) => `etcd에 이 사본보다 새로운 것은 없어요: ${names}.`,
+  round: '전체',
+  waits: ({ key, adds, isHeld }) =>
+    `${key} 키는 ${isHeld ? '같은 키를 쥔 워커가 끝나기를' : '빈 워커를'} 기다려요.${adds > 1 ? ` ${adds}번 넣었지만 한 번만 있어요.` : ''}`,
+  added: (adds) => `${adds}번 넣음`,
+  works: (key, asks) =>
+    `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${asks && ` 응답을 기다리는 요청: ${asks}`}`,
+  failed: ({ key, failures, error }) =>
+    `${key} 키는 연달아 ${failures}번 실패해서 나중에 다시 와요. ${error}`,
+  planned: (key) => `실패가 아니에요. 컨트롤러가 ${key} 키를 다시 보기로 예약했어요.`,
+  rung: (failures, wait) => `연달아 ${failures}번 실패한 키는 ${wait} 동안 기다려요.`,
+  finished: (key, error) =>
+    error ? `${key} 처리에 실패했어요: ${error}` : `${key} 처리가 오류 없이 끝났어요.`,
+  empty: '비어 있음',
+  free: '쉬는 중',
+  wants: '원하는 수',
+  has: '있는 수',
+  sees: '워커가 이름을 꺼낼 때 읽은 값이에요. 그 뒤의 변화는 다음에 봐요.',
+  scaled: (name, replicas) => `${name} ${replicas}개 원함`,
+  pod: (isDeleted) => (isDeleted ? '삭제' : '바뀜'),
+  brought: (name, key) => `${name}의 변화가 ${key} 키를 넣었어요.`,
+  asked: (pods) => `파드 ${pods > 0 ? '+' : '−'}${Math.abs(pods)}`,
+  inOneLook: (name) => `${name}, 한 번에`,
+  down: '꺼짐',
+  runs: (pod) => `${pod} 파드는 노드의 kubelet이 돌려요. 컨트롤러가 없어도 돌아요.`,
+  worked: (copy, length) => `${copy}에서 컨트롤러가 ${length} 동안 돌았어요.`,
+  nobody: (length) => `공백 ${length}`,
+  gap: '어느 쪽도 컨트롤러를 돌리지 않았어요. 그동안 복구도 없었어요.',
+  command: 'kubectl이 읽어 온 파드의 명령줄이에요. 적히지 않은 옵션은 기본값이에요.',
+  hint: '무엇이든 누르면 이유가 나와요.',
+};
+
+export const texts = { en, ko };
+export type Words = typeof en;
+
+/** As kubectl leaves that namespace out. */
+export const shortKey = (key: string) => key.replace(/^default\//, '');
+export const shortName = (controller: string) => controller.replace(/-controller$/, '');
+
+/** Longer than anybody waits between two looks at the lease: 2 s, and up to 2.4 s by luck. */
+const OVERDUE = 5_000_000;
+
+/** A copy's role, or its own count once a renewal is overdue. */
+export function standing({ role, seenAt, givesUpAt }: Copy, now: number, say: Words): string {
+  const silence = now - (seenAt ?? now);
+  if (silence < OVERDUE || role === 'stopped' || role === 'paused') return say.roles[role][0];
+  return role === 'leads'
+    ? say.givesUp(Math.max(0, Math.ceil((givesUpAt - now) / 1e6)))
+    : say.unrenewed(Math.floor(silence / 1e6));
+}
+
+export function countdown(lease: NonNullable<LanesView['lease']>, now: number, say: Words) {
+  const { holder, renewedAt, duration } = lease;
+  const left = Math.min(duration, Math.max(0, renewedAt + duration - now));
+  return {
+    share: left / (duration || 1),
+    text: say.left(Math.ceil(left / 1e6)),
+    why: say.leased(holder, printDuration(duration)),
+  };
+}
