@@ -15,9 +15,10 @@ until: 74s
 rate: 2
 cluster:
   etcd: { members: 1 }
-  nodes: [{ name: node-a, images: ["nginx:1.27"] }]
+  nodes: [{ name: node-a, images: ["nginx:1.27"] }, { name: node-b, images: ["nginx:1.27"] }]
   controllers:
     replicas: 2
+    mirrorOn: [node-a, node-b]
     flags: { leader-elect-lease-duration: 15s }
 objects:
   - apiVersion: apps/v1
@@ -38,7 +39,7 @@ timeline:
   - { at: 14500ms, do: delete, object: pod, selector: app=web, first: 1 }
   - at: 42s
     do: save
-    object: pod/kube-controller-manager-controller-manager-2
+    object: pod/kube-controller-manager-node-b
     namespace: kube-system
     file: manager.yaml
   - { at: 43s, do: restart, target: controller-manager-1 }

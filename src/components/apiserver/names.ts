@@ -19,6 +19,8 @@ export const apiserverNames: Names = {
     'listFailed',
     'PodCall',
     'PodReply',
+    'StaticPod',
+    'relist',
     'replied',
     'audited',
     'enqueued',

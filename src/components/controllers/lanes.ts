@@ -42,6 +42,10 @@ export interface Copy {
   readonly givesUpAt: Micros;
   readonly lanes: readonly Lane[];
   readonly off: readonly string[];
+  /** The words of its `--controllers`. */
+  readonly switches: readonly string[];
+  /** Its last words, if it could not start. */
+  readonly failure: string;
 }
 
 export interface Lane {
@@ -99,6 +103,8 @@ export function lanesAt(moment: Moment): LanesView {
       lanes: CONTROLLERS.filter((one) => one.name in controllers).map((one) =>
         laneOf(moment, state, one, lags, synced),
       ),
+      switches: state.flags.controllers,
+      failure: state.failure?.why ?? '',
       off: isLeading(state) ? names.filter((one) => !(one in controllers)) : [],
     };
   });
@@ -307,7 +313,7 @@ export function managersAt(moment: Moment, chain: Chain | null): ManagersView {
     if (!to.startsWith('controllers/')) continue;
     const copy = to.slice(to.indexOf('/') + 1);
     if (notes.some(({ reason }) => reason === 'elected')) turns.push({ copy, from: at, to: null });
-    if (body.type === 'STOP' || body.type === 'EXIT')
+    if (['STOP', 'EXIT', 'FLAGS'].includes(body.type))
       for (const turn of turns) if (turn.copy === copy) turn.to ??= at;
   }
   const pod = statesOf<KubectlState>(moment, 'kubectl')

@@ -2,7 +2,7 @@ import './lanes.css';
 import { type ReactNode, useState } from 'react';
 import { useAsked } from '../../../../ui/asking';
 import { printDuration } from '../../../../ui/narration';
-import { useOrreryState } from '../../../../ui/orrery';
+import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../panel';
 import type { Copy, Key, Lane } from '../../lanes';
 import { countdown, shortKey, shortName, standing, texts, type Words } from './laneTexts';
@@ -20,6 +20,7 @@ const COLUMNS = ['cache', 'queue', 'worker', 'later', 'last'] as const;
 /** A frame for each copy of the process; in the one that works, a lane for each controller. */
 export default function LanesPanel({ instant, side, size }: PanelProps) {
   const say = texts[useOrreryState(({ view }) => view.lang)];
+  const { session } = useOrrery();
   const [chosen, choose] = useState('');
   const view = useAsked('lanes', {}, side);
   if (view === undefined) return <div data-busy />;
@@ -59,12 +60,32 @@ export default function LanesPanel({ instant, side, size }: PanelProps) {
   const frames = view.copies.map((copy) =>
     frameOf(copy, copy.name === view.lease?.holder && leaseMark, desk),
   );
+  const [copyName, controller = '', part] = chosen.split(' ');
+  const copy = view.copies.find(({ name, role }) => name === copyName && role === 'leads');
   return (
     <div className="loops" data-wide={size.width >= 760}>
-      <p aria-live="polite">{whys.get(chosen) ?? say.hint}</p>
+      <p aria-live="polite">
+        {whys.get(chosen) ?? say.hint}{' '}
+        {copy && part === 'name' && side === 'own' && (
+          <button
+            type="button"
+            data-look="chip"
+            onClick={() => void session.act([switching(copy, controller)])}
+          >
+            {copy.off.includes(controller) ? say.switchOn : say.switchOff}
+          </button>
+        )}
+      </p>
       {frames}
     </div>
   );
+}
+
+/** The first word that names a controller holds, so an older name of it may stay. */
+function switching({ off, switches }: Copy, controller: string) {
+  const others = switches.filter((word) => word.replace(/^-/, '') !== controller);
+  const controllers = [off.includes(controller) ? controller : `-${controller}`, ...others].join();
+  return { do: 'flags', target: 'controller-manager', set: { controllers } } as const;
 }
 
 function frameOf(copy: Copy, lease: ReactNode, desk: Desk) {
@@ -81,7 +102,7 @@ function frameOf(copy: Copy, lease: ReactNode, desk: Desk) {
           <>
             <b>{name}</b> {standing(copy, now, say)}
           </>,
-          say.roles[role][1],
+          copy.failure || say.roles[role][1],
         )}
         {lease}
       </div>
@@ -114,7 +135,7 @@ function frameOf(copy: Copy, lease: ReactNode, desk: Desk) {
         <div className="loops-fold">
           {mark(`${name} off`, 'name', ...say.off)}
           {off.map((one) =>
-            mark(`${name} ${one}`, 'quiet', <s>{shortName(one)}</s>, `${one}: ${say.off[1]}`),
+            mark(`${name} ${one} name`, 'quiet', <s>{shortName(one)}</s>, `${one}: ${say.off[1]}`),
           )}
         </div>
       )}

@@ -47,7 +47,7 @@ const en = {
     ] as Named,
     standsBy: [
       'stands by',
-      'It runs no controller. It takes over when it has seen no renewal for the whole length of the lease.',
+      'It runs no controller. It takes over when it has seen no renewal for the whole length of the lease, even a lease that it signed before a restart.',
     ] as Named,
     stopped: [
       'stopped',
@@ -106,6 +106,8 @@ const en = {
   gap: 'No copy ran the controllers. Nothing was repaired meanwhile.',
   command:
     'The command line in the pod, as kubectl has read it. An option that is not there has its default.',
+  switchOff: 'Restart without it',
+  switchOn: 'Restart with it',
   hint: 'Click anything to see why it is so.',
 };
 
@@ -123,7 +125,10 @@ const ko: typeof en = {
   missing: ['빈자리', '파드가 있어야 할 자리예요. 일하는 컨트롤러만 만들 수 있어요.'],
   roles: {
     leads: ['일하는 중', '이쪽이 컨트롤러를 돌려요. 리스를 갱신하지 못하면 스스로 끝나요.'],
-    standsBy: ['대기 중', '컨트롤러를 돌리지 않아요. 리스 길이만큼 갱신을 못 보면 이어받아요.'],
+    standsBy: [
+      '대기 중',
+      '컨트롤러를 돌리지 않아요. 리스 길이만큼 갱신을 못 보면 이어받아요. 재시작 전의 자기 리스도 기다려요.',
+    ],
     stopped: ['정지', '프로세스가 끝나서 컨트롤러와 큐, 캐시도 모두 사라졌어요.'],
     paused: ['얼어 있음', '아무 일도 하지 않고 시간이 가는 것도 몰라요.'],
   },
@@ -174,6 +179,8 @@ const ko: typeof en = {
   nobody: (length) => `공백 ${length}`,
   gap: '어느 쪽도 컨트롤러를 돌리지 않았어요. 그동안 복구도 없었어요.',
   command: 'kubectl이 읽어 온 파드의 명령줄이에요. 적히지 않은 옵션은 기본값이에요.',
+  switchOff: '끄고 다시 시작',
+  switchOn: '켜고 다시 시작',
   hint: '무엇이든 누르면 이유가 나와요.',
 };
 
