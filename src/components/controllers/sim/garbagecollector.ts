@@ -59,6 +59,7 @@ const ORPHAN = 'orphan';
 
 /** Owners that the cluster's own programs name; for all others it asks discovery. */
 const USUAL: Graph['mapped'] = {
+  'batch/v1/Job': { ...RESOURCES.jobs, isNamespaced: true },
   'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
   'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
   'v1/Service': { ...RESOURCES.services, isNamespaced: true },
@@ -72,7 +73,7 @@ function mappingOf({ mapped }: Graph, { apiVersion, kind }: OwnerReference): Map
   return USUAL[name] ?? mapped[name];
 }
 
-/** The cache that controllers share, or else a monitor, which is one of its own: `jobs.v1.batch`. */
+/** The cache that controllers share, or else a monitor, which is one of its own: `roles.v1.rbac.authorization.k8s.io`. */
 function cacheFor({ apiVersion, resource }: Resource): string {
   const shared = RESOURCES[resource as Cache];
   if (shared?.apiVersion === apiVersion && shared.namespace === undefined) return resource;
