@@ -97,7 +97,7 @@ lesson:
           because:
             en: It may not begin before the lease has run out.
             ko: 리스가 끝나기 전에는 시작할 수 없어요.
-        - text: { en: After 15 to 20 seconds, ko: 15~20초쯤 뒤에요 }
+        - text: { en: After some 15 to 20 seconds, ko: 15~20초쯤 뒤에 }
           if: { moment: made }
           because: { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
         - text: { en: "Never: nobody saw it go", ko: "안 돼요, 아무도 못 봤으니까요" }

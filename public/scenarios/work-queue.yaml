@@ -77,8 +77,8 @@ lesson:
     stop: 16600ms
     show: [changes, queue, keys, worker]
     clauses:
-      - en: "`web` changes while a controller’s worker is busy."
-        ko: "컨트롤러의 워커가 바쁜 사이에 `web`이 바뀌어요."
+      - en: "`web` changes while a controller’s worker is busy with `blog`."
+        ko: "컨트롤러의 워커가 `blog`를 보는 사이에 `web`이 바뀌어요."
       - en: "Only its key, the name, goes into the work queue."
         ko: "작업 큐에는 키, 곧 이름만 들어가요."
         when: 16600ms
@@ -123,14 +123,23 @@ lesson:
         ko: 한 번이에요. 이미 기다리는 이름은 또 줄을 서지 않아요.
         when: 17900ms
     noteRef: C6
-  - stop: { moment: five }
-    show: [queue, keys, worker, counts, server]
+  - stop: { moment: again }
+    show: [queue, keys, worker, counts]
     clauses:
-      - en: One more look covers all five changes.
-        ko: 한 번 더 보면 다섯 변화가 다 보여요.
+      - en: The worker has made the third pod, and looks again.
+        ko: 워커가 셋째 파드를 만들고 다시 봐요.
+      - en: One look covers all five changes.
+        ko: 한 번 보면 다섯 변화가 다 보여요.
         when: { moment: again }
-      - en: It asks the API server for what is missing now.
-        ko: 지금 모자란 만큼 API 서버에 요청해요.
+    noteRef: C6
+  - stop: { moment: five }
+    show: [changes, queue, keys, worker, counts, server]
+    clauses:
+      - en: It asks the API server for what is missing.
+        ko: 모자란 만큼 API 서버에 요청해요.
+        when: { moment: five }
+      - en: Its own work is a change too, so the name is back.
+        ko: 자기가 한 일도 변화라서 이름이 또 들어와요.
         when: { moment: five }
     noteRef: C6
   - from: 25400ms

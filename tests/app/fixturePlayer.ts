@@ -138,6 +138,7 @@ export class FixturePlayer implements Player {
       lesson: lessonAnswer,
       fingerprint: { fingerprint: '0123abcd' },
       operation: null,
+      lanes: { at: 0, names: [], copies: [], lease: null },
       recorded: null,
       quorum: { consistent: [], reads: [], writes: [] },
       event: null,

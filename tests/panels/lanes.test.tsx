@@ -12,6 +12,7 @@ const on = await stage('#/s/work-queue?t=1s', 'work-queue');
 const box = document.createElement('div');
 const root = createRoot(box);
 afterAll(() => {
+  act(() => root.unmount());
   on.session.close();
   vi.unstubAllGlobals();
 });
@@ -66,7 +67,8 @@ test('an idle lane is folded until it is chosen', async () => {
 });
 
 test('a key that has failed has its error and its place on the ladder', async () => {
-  await look(28.04);
+  const { steps } = await on.session.query('lesson', {});
+  await look((steps.at(-1)?.at ?? 0) / 1e6 + 0.001);
   expect(click('later default/web')).toMatch(/in a row: 3\. .*connection refused/);
   expect(click('ladder default/web')).toMatch(/5\sms → 10\sms → 20\sms/);
 });

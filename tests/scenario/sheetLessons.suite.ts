@@ -86,11 +86,12 @@ test('zero-of-three waits for the next try when the quota has gone', () => {
 });
 
 test.each(SEEDS)('work-queue shows one key for five changes, then the ladder, seed %i', (seed) => {
-  const [waits, taken, asked, once, looked, failed, thrice] = picturesOf('work-queue', seed);
+  const [waits, taken, asked, once, again, looked, failed, thrice] = picturesOf('work-queue', seed);
   expect(waits).toMatch(/Worker web wants 3 web blog$/);
   expect(taken).toMatch(/empty Worker 3 wanted 2 there web$/);
   expect(asked).toMatch(/queue \? Worker 3 wanted 2 there (web wants \d ){5}web$/);
   expect(once).toMatch(/wants 8 web added 5 times web$/);
+  expect(again).toMatch(/empty Worker 8 wanted 3 there web$/);
   expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
   expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
   expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);

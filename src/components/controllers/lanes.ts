@@ -232,7 +232,7 @@ export interface QueueView {
     readonly id: string;
     readonly key: string;
     readonly name: string;
-    /** null = it is a pod. */
+    /** A wish that no sync has answered yet; null = another change. */
     readonly replicas: number | null;
     readonly isDeleted: boolean;
   }[];
@@ -254,13 +254,14 @@ export function queueAt(moment: Moment): QueueView | null {
     causesOf(moment, state, key).flatMap(({ id, body }) => {
       const change = (body as Partial<ApiWatch>).events?.at(-1);
       if (change === undefined) return [];
-      const { metadata, spec } = change.object as ReplicaSet; // or a pod, which has no replicas
+      const { metadata, spec, status } = change.object as ReplicaSet; // or a pod, which has no replicas
       const isDeleted = change.type === 'DELETED' || metadata.deletionTimestamp !== undefined;
       return {
         id: String(id),
         key,
         name: metadata.name,
-        replicas: spec?.replicas ?? null,
+        replicas:
+          status?.observedGeneration === metadata.generation ? null : (spec?.replicas ?? null),
         isDeleted,
       };
     }),

@@ -34,7 +34,7 @@ const WIDE = {
   queue: { x: 236, y: 16, width: 290, height: 256 },
   worker: { x: 572, y: 16, width: 280, height: 256 },
   server: { x: 898, y: 16, width: 202, height: 256 },
-  ladder: { x: 236, y: 286, width: 720, height: 128 },
+  ladder: { x: 236, y: 286, width: 864, height: 128 },
 };
 const NARROW: typeof WIDE = {
   type: 14,
@@ -198,7 +198,7 @@ function changes({ view, say, at: { changes: room, type } }: Setting): Mark[] {
 function rungAt({ view, at: { ladder: room, chip } }: Setting, i: number): Area {
   return {
     ...chip,
-    x: room.x + (i * room.width) / view.ladder.length,
+    x: room.x + (i * (room.width - chip.width)) / (view.ladder.length - 1),
     y: room.y + room.height * 0.37,
   };
 }
