@@ -5,6 +5,7 @@ import * as queue from '../../src/components/controllers/page/lanes/QueueFigure'
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import { fetchAnswers } from '../../src/components/list';
+import { pastFlight } from '../../src/components/observe';
 import type { History } from '../../src/player/history';
 import { resolveMoment } from '../../src/player/lesson';
 import { Runs } from '../../src/player/runs';
@@ -103,6 +104,11 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(asked).toMatch(/Copy 1 stopped .* Lease: Copy 1 +(\S+ Running ){2}missing$/);
   expect(taken).toMatch(/Copy 2 works .* Lease: Copy 2 .* nobody: (1[5-9]|20)\b.* Pending$/);
   expect(options).toContain('--leader-elect-lease-duration=15s');
+});
+
+test('every message of one-binary can be drawn, that of a static pod too', () => {
+  const { history } = told(lesson('one-binary'), 42);
+  expect([...history.all()].map((event) => pastFlight(event)?.type)).toContain('StaticPod');
 });
 
 test.each([

@@ -14,7 +14,7 @@ import {
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
-import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
+import { flagsOf, isSwitchedOn, leaseTimesOf } from '../managerFlags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { daemonSetController } from './daemonset';
@@ -29,10 +29,12 @@ import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
 import { volumeBinder } from './persistentvolume';
+import { autoscalerController } from './podautoscaler';
 import { podGarbageCollector } from './podgc';
 import { claimProtection, volumeProtection } from './protection';
-import { replicaSetController } from './replicaset';
+import { replicaSetController, replicationController } from './replicaset';
 import { resourceQuotaController } from './resourcequota';
+import { statefulSetController } from './statefulset';
 import {
   amountOf,
   begin,
@@ -56,6 +58,8 @@ import { ttlAfterFinishedController } from './ttlafterfinished';
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  replicationController,
+  statefulSetController,
   daemonSetController,
   jobController,
   ttlAfterFinishedController,
@@ -68,6 +72,7 @@ export const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  autoscalerController,
   endpointsController,
   endpointSliceController,
   resourceQuotaController,
@@ -190,7 +195,9 @@ function cachesOf({ hears, reads = [] }: Controller): Cache[] {
 
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(turn: ManagerTurn): void {
-  const running = CONTROLLERS.filter(({ name }) => isSwitchedOn(name, turn.state.flags));
+  const running = CONTROLLERS.filter(({ name }) =>
+    isSwitchedOn(name, turn.state.flags, turn.state.release),
+  );
   const followed = new Set(running.flatMap(cachesOf));
   const controllers = running.map(({ name, workers, memory, limiter, period }) => {
     const idle = Array.from(

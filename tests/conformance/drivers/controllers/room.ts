@@ -33,6 +33,7 @@ const CACHES: Readonly<Record<string, string>> = {
   'deployment-controller': 'deployments',
   'job-controller': 'jobs',
   'replicaset-controller': 'replicasets',
+  'statefulset-controller': 'statefulsets',
 };
 const NOBODYS = new Set(['Event', 'Lease', 'ControllerRevision']);
 
