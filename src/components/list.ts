@@ -11,7 +11,7 @@ import type { ClientView } from './client/types';
 import { clientVerbs } from './client/verbs';
 import type { Answers, Found, Moment, Names, Parts, Seen, SimPart } from './contract';
 import type { OwnersView } from './controllers/inquiries';
-import type { ManagersView, QueueView } from './controllers/lanes';
+import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
 import { controllersSeen } from './controllers/observe';
 import type { ControllersView } from './controllers/types';

@@ -46,7 +46,7 @@ async function look(seconds: number): Promise<void> {
 
 /** What a mark reads, and what it says when it is clicked. */
 function click(key: string): string {
-  const mark = box.querySelector<HTMLElement>(`[data-key$="${key}"]`) ?? expect.fail(`no ${key}`);
+  const mark = box.querySelector<HTMLElement>(`[data-key$="${key}"]`) ?? expect.fail(`no ${key} at ${on.store.getState().instant.at} in ${box.textContent}`);
   act(() => mark.click());
   return `${mark.textContent} | ${box.querySelector('p')?.textContent}`;
 }

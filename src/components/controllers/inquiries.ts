@@ -4,7 +4,7 @@ import { storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { short } from '../explanation';
-import { lanesAt, managersAt, queueAt } from './lanes';
+import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods, type Owner } from './ownerChain';
 import { controllerOf } from './sim/owning';
 import type { ControllersState } from './types';
