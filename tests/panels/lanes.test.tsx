@@ -8,7 +8,8 @@ import { stage } from '../app/support/stage';
 // @vitest-environment happy-dom
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
-const on = await stage('#/s/work-queue?t=1s', 'work-queue');
+// Behind its question, which would hold the cursor back.
+const on = await stage('#/s/work-queue?t=30s', 'work-queue');
 const box = document.createElement('div');
 const root = createRoot(box);
 afterAll(() => {
@@ -46,7 +47,9 @@ async function look(seconds: number): Promise<void> {
 
 /** What a mark reads, and what it says when it is clicked. */
 function click(key: string): string {
-  const mark = box.querySelector<HTMLElement>(`[data-key$="${key}"]`) ?? expect.fail(`no ${key} at ${on.store.getState().instant.at} in ${box.textContent}`);
+  const mark =
+    box.querySelector<HTMLElement>(`[data-key$="${key}"]`) ??
+    expect.fail(`no ${key} at ${on.store.getState().instant.at} in ${box.textContent}`);
   act(() => mark.click());
   return `${mark.textContent} | ${box.querySelector('p')?.textContent}`;
 }

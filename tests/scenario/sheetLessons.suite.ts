@@ -94,6 +94,7 @@ test.each(SEEDS)('work-queue shows one key for five changes, then the ladder, se
   expect(once).toMatch(/wants 8 web added 5 times web$/);
   expect(again).toMatch(/empty Worker 8 wanted 3 there web$/);
   expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
+  expect(looked).not.toContain('web wants');
   expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
   expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);
 });

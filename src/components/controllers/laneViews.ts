@@ -4,7 +4,7 @@ import type { Informer } from '../../kube/client/apiClient';
 import { isLeading } from '../../kube/client/leaderElection';
 import { limit, requeues, type WorkQueue } from '../../kube/client/workqueue';
 import { sinceStart } from '../../kube/time';
-import type { Lease, Pod, ReplicaSet } from '../../kube/types';
+import type { KubeObject, Lease, Pod, ReplicaSet } from '../../kube/types';
 import { KINDS } from '../apiserver/kinds';
 import { decode } from '../apiserver/sim/etcd';
 import type { ApiServerState } from '../apiserver/types';
@@ -232,7 +232,7 @@ export interface QueueView {
     readonly id: string;
     readonly key: string;
     readonly name: string;
-    /** A wish that no sync has answered yet; null = another change. */
+    /** What it was scaled to; null = another change. */
     readonly replicas: number | null;
     readonly isDeleted: boolean;
   }[];
@@ -254,14 +254,13 @@ export function queueAt(moment: Moment): QueueView | null {
     causesOf(moment, state, key).flatMap(({ id, body }) => {
       const change = (body as Partial<ApiWatch>).events?.at(-1);
       if (change === undefined) return [];
-      const { metadata, spec, status } = change.object as ReplicaSet; // or a pod, which has no replicas
+      const { metadata } = change.object;
       const isDeleted = change.type === 'DELETED' || metadata.deletionTimestamp !== undefined;
       return {
         id: String(id),
         key,
         name: metadata.name,
-        replicas:
-          status?.observedGeneration === metadata.generation ? null : (spec?.replicas ?? null),
+        replicas: scaledTo(moment, change.object),
         isDeleted,
       };
     }),
@@ -288,6 +287,15 @@ export function queueAt(moment: Moment): QueueView | null {
     did: did ? { key: String(did.replicaSet), pods: Number(did.wants) - Number(did.has) } : null,
     isServed: statesOf<ApiServerState>(moment, 'apiserver').some((one) => one.status === 'running'),
   };
+}
+
+function scaledTo({ world }: Moment, object: KubeObject): number | null {
+  if (object.kind !== 'ReplicaSet') return null;
+  const before = newestStore(membersIn(world))
+    ?.keys.get(`/registry/replicasets/${keyOf(object)}`)
+    ?.at(Number(object.metadata.resourceVersion) - 1);
+  const replicasOf = (set: KubeObject) => (set as ReplicaSet).spec.replicas; // by its kind
+  return before && replicasOf(decode(before)) === replicasOf(object) ? null : replicasOf(object);
 }
 
 /** The copies around their lease, and the pods that depend on them. */
