@@ -18,7 +18,7 @@ export interface ControllersSpec {
   readonly line: CommandLine;
   /** For each copy, the node whose kubelet shows it as a mirror pod. */
   readonly mirrorOn: readonly string[];
-  /** How long a worker holds a key before it looks and acts, by the names of controllers. */
+  /** How long a worker takes from reading its caches to acting, by the names of controllers. */
   readonly syncTime: Readonly<Record<string, Micros>>;
 }
 
