@@ -71,13 +71,15 @@ it.each([
 );
 
 it('a suspended Job loses its pods without a failure, and its deadline counts anew', () => {
-  const { cluster, job, change, exit, told, events } = started({ activeDeadlineSeconds: 3 });
+  const { cluster, job, change, exit, told, events } = started({ activeDeadlineSeconds: 6 });
   change({ suspend: true });
   exit(137);
   cluster.for(2);
   change({ suspend: false });
   expect([told(), job().status.failed]).toEqual([['Suspended JobResumed'], undefined]);
-  cluster.for(4);
+  cluster.for(3);
+  expect(told()).toHaveLength(1);
+  cluster.for(3);
   expect(told()?.at(-1)).toBe('FailureTarget DeadlineExceeded');
   exit(137);
   expect(job().status.failed).toBe(1);
@@ -86,6 +88,27 @@ it('a suspended Job loses its pods without a failure, and its deadline counts an
     'Resumed',
     'DeadlineExceeded',
   ]);
+});
+
+// So did kube-controller-manager 1.34.3: it looks at the deadline before it sets the new startTime.
+it('but one that is resumed after its old deadline fails at once', () => {
+  const { change, told } = started({ activeDeadlineSeconds: 1 });
+  change({ suspend: true });
+  expect(told()).toEqual(['Suspended JobSuspended']);
+  change({ suspend: false });
+  expect(told()).toEqual(['Suspended JobSuspended', 'FailureTarget DeadlineExceeded']);
+});
+
+it('a pod counts though the manager dies between its finalizer and the number', () => {
+  const { cluster, job, pods, path } = started({}, '', { schedulerName: 'none' });
+  cluster.ask('PATCH', `${path()}/status`, { status: { phase: 'Succeeded' } }, STRATEGIC);
+  cluster.untilTrue(() => !pods().some(isTracked));
+  cluster.act({ do: 'crash', target: 'controller-manager', signal: 'KILL' });
+  cluster.for(1);
+  expect(job().status.succeeded).toBeUndefined();
+  cluster.act({ do: 'restart', target: 'controller-manager' });
+  cluster.for(22);
+  expect([job().status.succeeded, pods().length]).toEqual([1, 1]);
 });
 
 it.each([

@@ -259,7 +259,7 @@ const LONGEST = 120 * SECOND;
 /** kubectl needs so long to start. */
 const START = SECOND / 5;
 /**
- * Commands whose requests a proxy noted came further apart: by the recorded ages 28 took 26 s. That is time for a pod
+ * Commands whose requests a proxy noted came further apart: by the ages in jobs-requests 28 took 26 s. That is time for a pod
  * to become ready between `rollout restart` and `rollout undo`.
  */
 const NOTED_START = Math.round((26 * SECOND) / 28);
