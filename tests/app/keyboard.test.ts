@@ -55,6 +55,13 @@ describe('the keyboard', () => {
     expect(isKeptBy(inside('input', 'dialog'), press('Escape'))).toBe(true);
   });
 
+  it('passes a clicker and E through a closed list, which keeps the keys that choose', () => {
+    const keys = ['PageDown', 'PageUp', 'e', 'ArrowDown', ' ', 'b'].map((key) => press(key));
+    expect(keys.filter((key) => isKeptBy(inside('select'), key))).toEqual(keys.slice(3));
+    expect(isKeptBy(inside('select'), press('ㄷ', { code: 'KeyE' }))).toBe(false);
+    expect(keys.every((key) => isKeptBy(inside('select', ':is(select:open)'), key))).toBe(true);
+  });
+
   it('is back at once when a dialog has closed, which keeps the focus for a frame', () => {
     expect(isKeptBy(inside('input', 'dialog', 'dialog:not([open])'), press('l'))).toBe(false);
   });

@@ -86,8 +86,9 @@ export function createMoves(
       if (state === 'coming') return;
       const own = lessonOf()?.lesson[step];
       const isUnmarked = own !== undefined && awaitVerdict(step);
-      const isAhead = isUnmarked || questionOf(own) !== null;
-      // A question or a verdict is the next thing there is, also for somebody in a hurry.
+      const isAnswer = own !== undefined && questionOf(lessonOf()?.lesson[step - 1]) !== null;
+      const isAhead = isUnmarked || isAnswer || questionOf(own) !== null;
+      // A question, its answer or a verdict is the next thing there is, also for somebody in a hurry.
       if (isAhead && shown !== step) show(step, true);
       else if (isUnmarked || (isAhead && state !== 'over')) screening.finish();
       else show(step + 1);

@@ -267,11 +267,17 @@ export function isKeptBy(target: FocusedElement | null, press: KeyPress): boolea
     // A box or a slider prints nothing, so letters are free there; its own keys are not.
     if (target.closest('[type="checkbox"], [type="range"], [type="radio"]') !== null)
       return press.key === ' ' || press.key.startsWith('Arrow');
+    // A list keeps the focus after a choice. `:is` forgives a browser that does not know `:open`.
+    if (target.closest('select') !== null && target.closest(':is(select:open)') === null)
+      return !PRESENTING.includes(latin(press).toLowerCase());
     return press.key !== 'Escape';
   }
   const pressesButton = press.key === ' ' || press.key === 'Enter';
   return pressesButton && target.closest('button, a, summary, [role="button"]') !== null;
 }
+
+/** A clicker's keys and those that change the view; other letters still find an option by its name. */
+const PRESENTING = ['pageup', 'pagedown', 'e', 'z', 'escape'];
 
 /** `closest` is all that is asked of an element, so that tests need no document. */
 interface FocusedElement {

@@ -139,6 +139,24 @@ describe('a lesson', () => {
     expect(page.store.getState().guesses[1]?.state).toBe('skipped');
   });
 
+  test.each([true, false])(
+    'finishes an answer before it leaves it (begun: %s)',
+    async (hasBegun) => {
+      const page = watched();
+      page.moves.goTo(1);
+      await page.arrive();
+      page.screening.finish();
+      page.moves.next();
+      if (hasBegun) await page.arrive();
+      page.moves.next();
+      if (!hasBegun) await page.arrive();
+      expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
+      page.moves.next();
+      await page.arrive();
+      expect(page.shown().step).toBe(3);
+    },
+  );
+
   test('a guess plays on; Back opens the question again, with the guess in it', async () => {
     const page = watched();
     page.moves.goTo(1);
