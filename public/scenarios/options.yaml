@@ -106,10 +106,10 @@ lesson:
     noteRef: A3
   - from: { moment: first-sent }
     stop: { moment: first-sent }
-    show: [stations, switches, request]
+    show: [stations, request, allow-privileged]
     clauses:
-      - en: You are the admin, and ask for a privileged pod.
-        ko: 관리자인 내가 privileged 파드를 요청해요.
+      - en: This switch is off. As admin, you ask for a privileged pod.
+        ko: 이 스위치를 끄고, 관리자인 내가 privileged 파드를 요청해요.
     noteRef: A3
     ask:
       kind: choice
@@ -118,13 +118,13 @@ lesson:
         en: Which station stops you?
         ko: 어디에서 막힐까요?
       options:
-        - text: { en: May you?, ko: 권한은? }
-          if: { fact: stage, equals: authorization }
-          because:
-            en: The admin has every right.
-            ko: 관리자에게는 모든 권한이 있어요.
         - text: { en: Well written?, ko: 잘 적었나? }
           if: { fact: stage, equals: validation }
+        - text: { en: Allowed here?, ko: 여기서 되나? }
+          if: { fact: stage, equals: admission }
+          because:
+            en: Validation reads this switch, before that.
+            ko: 이 스위치는 그 앞의 요청 검증이 읽어요.
         - text: { en: None, ko: 안 막혀요 }
           because:
             en: A switch binds the admin too.

@@ -19,6 +19,8 @@ export interface Panel<Name extends string = string> extends Part {
   readonly half: Size;
   /** It is as long as what it has to show, and is scrolled; the others fit into the room they get. */
   readonly isLong?: boolean;
+  /** It grows narrower beside the inspector's sheet, instead of lying under it. */
+  readonly givesWay?: boolean;
   /** More height than this is of no use to it, on a desk. */
   readonly most?: number;
   /** What of it stands under everything, over the full width. */

@@ -159,6 +159,7 @@ export class FixturePlayer implements Player {
         search: '',
         passage: null,
         variant: null,
+        option: '',
         options: [],
         cast: { tokens: [], namespaces: [], users: [] },
       },

@@ -28,6 +28,7 @@ test('a switch is turned from the picture, and another is found by the palette',
   await expect(page.locator('.acting-tools summary').first()).toContainText('apiserver');
   const mark = page.locator('[data-entity="switch-enable-admission-plugins"]');
   await mark.click();
+  await expect(page.locator('.beside-sheet')).toBeVisible();
   await page.getByRole('textbox', { name: '--enable-admission-plugins' }).fill('Magic');
   await page.getByRole('button', { name: 'Restart with this' }).click();
   await expect(mark).toContainText('Magic');
@@ -35,4 +36,20 @@ test('a switch is turned from the picture, and another is found by the palette',
   await page.getByRole('dialog').getByRole('combobox').fill('flag anonymous');
   await page.getByRole('option', { name: '--anonymous-auth' }).click();
   await expect(page.getByRole('textbox', { name: '--anonymous-auth' })).toBeVisible();
+});
+
+test('a low frame shows both results of a comparison, and the picture the switch of its step', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 700, height: 400 });
+  await open(page, '#/s/options?t=5.5s&with=--allow-privileged%3Dtrue&lang=en');
+  const verdicts = page.locator('.pipeline-verdict b');
+  await expect(verdicts).toHaveText(['422 Invalid', '201 Created']);
+  const [last, bar] = [
+    await verdicts.last().boundingBox(),
+    await page.locator('.article-steps').boundingBox(),
+  ];
+  expect(last && last.y + last.height).toBeLessThanOrEqual(bar?.y ?? 0);
+  await page.getByRole('button', { name: /^picture/ }).click();
+  await expect(page.locator('[data-entity^="switch-"]')).toContainText('--allow-privileged');
 });

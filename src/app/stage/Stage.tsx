@@ -1,5 +1,6 @@
 import './stage.css';
 import { useDeferredValue } from 'react';
+import { stagedPanels } from '../../store/shownPanels';
 import { useSay } from '../../ui/i18n';
 import { part } from '../../ui/later';
 import { InTurn, useOrreryState } from '../../ui/orrery';
@@ -73,12 +74,14 @@ export function Stage({ layout }: { layout: Layout }) {
   // Two branches side by side need the room of its column.
   const isOpen = inspectorOpen ?? (hasColumn && !isSplit);
   const form = hasColumn ? 'column' : 'sheet';
+  const givesWay = useOrreryState((state) => stagedPanels(state)[0]?.givesWay === true);
+  const isBeside = givesWay && isOpen && !hasColumn && !isSplit && !isMaximized;
   // On a wall the inspector lies where the deeds stood, so it takes them in.
   const holdsTools = layout === 'projector' && isOpen && !isLab && !isMaximized;
   return (
     <InTurn value="page">
       <div
-        className={`page stage-page ${layout} ${isOpen && hasColumn ? 'with-inspector' : ''} ${isMaximized ? 'maximized' : ''} ${isLab ? 'lab' : ''} ${layout === 'wide' && !hasColumn ? 'crowded' : ''}`}
+        className={`page stage-page ${layout} ${isOpen && hasColumn ? 'with-inspector' : ''} ${isMaximized ? 'maximized' : ''} ${isBeside ? 'beside-sheet' : ''} ${isLab ? 'lab' : ''} ${layout === 'wide' && !hasColumn ? 'crowded' : ''}`}
       >
         {layout === 'article' ? <ArticleBar /> : layout !== 'projector' && <TopBar />}
         <div className="notices">

@@ -1,32 +1,10 @@
 import * as v from 'valibot';
 import { nearest, suggestion } from '../suggest';
+import { FLAG_NAMES } from './flagNames';
 
 /** How documents and verbs write flags, the controller-manager's too, and an API server's files. */
 
-/** Every page knows these names; their records in `flags.ts` are fetched with a cluster. */
-export const FLAG_NAMES = [
-  'enable-admission-plugins',
-  'disable-admission-plugins',
-  'allow-privileged',
-  'authorization-mode',
-  'anonymous-auth',
-  'token-auth-file',
-  'cors-allowed-origins',
-  'advertise-address',
-  'bind-address',
-  'endpoint-reconciler-type',
-  'apiserver-count',
-  'service-cluster-ip-range',
-  'tls-cert-file',
-  'tls-private-key-file',
-  'cert-dir',
-  'enable-priority-and-fairness',
-  'max-requests-inflight',
-  'max-mutating-requests-inflight',
-  'request-timeout',
-  'audit-policy-file',
-  'audit-log-path',
-] as const;
+export { FLAG_NAMES };
 export type FlagName = (typeof FLAG_NAMES)[number];
 
 /** A command line: what stands behind each `--name=`. */

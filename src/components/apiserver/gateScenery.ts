@@ -1,12 +1,10 @@
-import type { ApiRequest } from '../../kube/api';
 import type { RoleBinding } from '../../kube/rbac';
 import type { KubeObject } from '../../kube/types';
 import type { ClusterWorld, Moment } from '../contract';
-import type { KubectlState } from '../kubectl/types';
-import { lastNoted, runIndex } from '../noted';
+import { runIndex } from '../noted';
 import type { Flags } from './commandLine';
 import { fieldsOf } from './flags';
-import { detailOf, type Passage, passageOf, serverIn } from './passages';
+import { detailOf, lastSent, type Passage, passageOf, serverIn } from './passages';
 import { roleOf } from './sim/access/roleRules';
 import { infoOf } from './sim/requestInfo';
 import type { ApiServerState } from './types';
@@ -36,33 +34,8 @@ export interface GateView {
   readonly pods: readonly string[];
 }
 
-const KUBECTL = 'kubectl/kubectl';
-
 function serversIn(world: ClusterWorld): ApiServerState[] {
   return world.entities.under('apiserver/').map(({ state }) => state as ApiServerState);
-}
-
-interface Sent {
-  readonly request: ApiRequest | undefined;
-  readonly isYours: boolean;
-  readonly world: ClusterWorld;
-}
-/** By the event of its sending: a picture that plays asks four times a second. */
-const sendings = new WeakMap<object, Sent>();
-
-function lastSent({ history, step }: Moment): Sent | null {
-  const event = history.event(lastNoted(history, step, 'asked', 'kubectl') ?? -1);
-  if (event === undefined) return null;
-  const known = sendings.get(event);
-  if (known !== undefined) return known;
-  const world = history.worldAt(event.id + 1);
-  const id = event.notes.find(({ reason }) => reason === 'asked')?.data.request;
-  const kubectl = world.entities.get(KUBECTL)?.state as KubectlState; // it has just asked
-  const { calls, credentials } = kubectl.connection;
-  const request = calls.find((one) => one.request.id === id)?.request;
-  const sent = { request, world, isYours: request?.credentials === credentials };
-  sendings.set(event, sent);
-  return sent;
 }
 
 const restartsOf = runIndex(

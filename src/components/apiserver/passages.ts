@@ -4,7 +4,7 @@ import type { ApiRequest } from '../../kube/api';
 import type { KubeObject, Pod, Status } from '../../kube/types';
 import type { ClusterWorld, Moment, Past } from '../contract';
 import type { KubectlState } from '../kubectl/types';
-import { runIndex } from '../noted';
+import { lastNoted, runIndex } from '../noted';
 import { optionsOf } from './sim/options';
 import { overhear } from './sim/pipeline';
 import { nextStage } from './sim/requestChart';
@@ -47,6 +47,8 @@ export interface Passage extends Pick<ApiRequest, 'id' | 'method' | 'path'> {
   }[];
   /** The admission plugin that has refused it; '' = none. */
   readonly refuser: string;
+  /** Its client has given up with this error; `isDown` = it has called a server that does not run. */
+  readonly loss?: { readonly error: string; readonly isDown: boolean };
   readonly answer: {
     readonly code: number;
     readonly reason: string;
@@ -103,15 +105,33 @@ function newest({ history, step }: Moment, isMeant: (request: ApiRequest) => boo
 export function passageOf(moment: Moment, request: ApiRequest): Passage {
   const { history, world, step } = moment;
   const arrival = newest(moment, ({ id }) => id === request.id);
-  if (arrival === undefined) return described(request);
+  if (arrival === undefined) return withLoss(moment, described(request));
   const { answered } = arrival;
-  if (answered === null || answered.event >= step) return waitingIn(world, arrival);
+  if (answered === null || answered.event >= step)
+    return withLoss(moment, waitingIn(world, arrival));
   const heard = remembered(arrival, '', () => {
     // Reaching the world before it is not what is listened to.
     history.worldAt(answered.event);
     return answerDuring(request, () => history.rerun(answered.event));
   });
   return heard ?? described(request);
+}
+
+const lossesOf = runIndex(
+  () => new Map<unknown, { event: SimEvent; error: string }>(),
+  (all, event) => {
+    for (const { reason, data } of event.notes)
+      if (reason === 'unanswered') all.set(data.request, { event, error: String(data.error) });
+  },
+);
+
+function withLoss({ history, step }: Moment, passage: Passage): Passage {
+  const lost = lossesOf(history).get(passage.id);
+  if (lost === undefined || lost.event.id >= step) return passage;
+  const isDown = lost.event.causes
+    .flatMap((id) => history.event(id)?.notes ?? [])
+    .some(({ reason, data }) => reason === 'dropped' && data.reason === 'stopped');
+  return { ...passage, loss: { error: lost.error, isDown } };
 }
 
 function remembered(arrival: Arrival, option: string, compute: () => Passage | null) {
@@ -249,21 +269,56 @@ export function pipelineOf(moment: Moment, ask: PipelineAsk) {
   const coming = chosen === undefined && isOpen ? onItsWay(moment) : null;
   const arrival = chosen ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
   if (coming !== null || arrival === undefined)
-    return { requests, passage: coming, variant: null, options: [] as string[] };
+    return { requests, passage: coming, variant: null, option: '', options: [] as string[] };
   const passage = passageOf(moment, arrival.request);
   arrival.server ??= serverIn(history.worldAt(arrival.event.id), arrival.event.to);
-  const options = alternatives(arrival.server, passage);
+  // No option decides about what no server has read.
+  const options =
+    passage.loss && passage.stage === null ? [] : alternatives(arrival.server, passage);
   const variant = options.includes(ask.option)
     ? remembered(arrival, ask.option, () => supposing(history, arrival, ask.option))
     : null;
-  return { requests, passage, variant, options };
+  return { requests, passage, variant, option: ask.option, options };
+}
+
+const KUBECTL = 'kubectl/kubectl';
+
+interface Sent {
+  readonly event: number;
+  readonly request: ApiRequest | undefined;
+  readonly isYours: boolean;
+  readonly world: ClusterWorld;
+}
+/** By the event of its sending: a picture that plays asks four times a second. */
+const sendings = new WeakMap<object, Sent>();
+
+/** The request that was last sent with the verb `request`. */
+export function lastSent({ history, step }: Moment): Sent | null {
+  const event = history.event(lastNoted(history, step, 'asked', 'kubectl') ?? -1);
+  if (event === undefined) return null;
+  const known = sendings.get(event);
+  if (known !== undefined) return known;
+  const world = history.worldAt(event.id + 1);
+  const id = event.notes.find(({ reason }) => reason === 'asked')?.data.request;
+  const kubectl = world.entities.get(KUBECTL)?.state as KubectlState; // it has just asked
+  const { calls, credentials } = kubectl.connection;
+  const request = calls.find((one) => one.request.id === id)?.request;
+  const sent = { event: event.id, request, world, isYours: request?.credentials === credentials };
+  sendings.set(event, sent);
+  return sent;
 }
 
 /** What kubectl has sent last, while no server has got it. */
 function onItsWay(moment: Moment): Passage | null {
-  const kubectl = moment.world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
-  const request = kubectl?.connection.calls.at(-1)?.request;
-  return request && !newest(moment, ({ id }) => id === request.id) ? described(request) : null;
+  const kubectl = moment.world.entities.get(KUBECTL)?.state as KubectlState | undefined;
+  // One that has never got a connection is no call any more.
+  const sent = lastSent(moment);
+  const isNewest = sent !== null && sent.event > (newest(moment, isMine)?.event.id ?? -1);
+  const request =
+    kubectl?.connection.calls.at(-1)?.request ?? (isNewest ? sent.request : undefined);
+  return request && !newest(moment, ({ id }) => id === request.id)
+    ? passageOf(moment, request)
+    : null;
 }
 
 function wishOf(request: ApiRequest): string {

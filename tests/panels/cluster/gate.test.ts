@@ -2,7 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { sharesOf } from '../../../src/app/lesson/room';
 import { castOf, gateOf } from '../../../src/components/apiserver/gateScenery';
 import { layoutGate, scaleIn } from '../../../src/components/apiserver/page/gate/gateLayout';
-import { decisionsOf, texts } from '../../../src/components/apiserver/page/gate/gateTexts';
+import {
+  decisionsOf,
+  partingOf,
+  texts,
+} from '../../../src/components/apiserver/page/gate/gateTexts';
 import { draftOf, requestOf } from '../../../src/components/apiserver/page/gate/WhatIfForm';
 import {
   type Passage,
@@ -96,7 +100,8 @@ describe('the five stations', () => {
     [358, 340],
   ])('stay in a room of %i by %i', (width, height) => {
     for (const [layer, seconds] of [
-      ['switches', 5],
+      ['switches', 5.5],
+      ['anonymous-auth', 5.5],
       ['allow-privileged', 5.5],
     ] as const) {
       const show = new Set(['stations', 'request', layer]);
@@ -107,6 +112,7 @@ describe('the five stations', () => {
         gate: gateOf(momentOf(options, seconds)) ?? expect.fail('no server'),
       });
       expect(things.filter((one) => one.y + one.height > room.height)).toEqual([]);
+      expect(things.map((one) => one.layer)).toContain(layer);
     }
   });
 
@@ -180,6 +186,44 @@ describe('the pipeline', () => {
   ])('fills the form from the request, even one on its way: %j', (draft, history, seconds) => {
     const moment = momentOf(history, seconds);
     expect(draftOf(ask(moment).passage, castOf(moment))).toMatchObject(draft);
+  });
+
+  test.each([
+    ['--allow-privileged=true', 'validation', /now accepts/, options, 5.5],
+    ['--authorization-mode=AlwaysDeny', 'authorization', /^No diff.*system:masters/, options, 5.5],
+    ['--authorization-mode=AlwaysAllow', 'authentication', /anonymous access off/, options, 17.5],
+    ['--authorization-mode=AlwaysAllow', 'authorization', /every known user/, rejected, 11.5],
+    ['--authorization-mode=AlwaysAllow', 'authentication', /never comes/, rejected, 10.5],
+    ['--anonymous-auth=false', 'authentication', /^No diff/, rejected, 16.5],
+    ['--disable-admission-plugins=ResourceQuota', 'admission', /Quota no longer/, rejected, 13.5],
+    ['--enable-admission-plugins=NodeRestriction', 'mutation', /Images no longer/, options, 25.5],
+  ])('with %s opens %s and says %s', (option, stage, cause, history, seconds) => {
+    expect(partingOf(ask(momentOf(history, seconds), { option }), texts.en)).toEqual({
+      stage,
+      cause: expect.stringMatching(cause),
+    });
+  });
+
+  test('says that the server is down, with a connection and without one', () => {
+    const names = ['one', 'two'];
+    const { history } = doing(
+      options,
+      { do: 'crash', target: 'apiserver' },
+      ...names.map((name) =>
+        requestOf({ verb: 'get', what: 'pod', name, namespace: 'a' }, undefined),
+      ),
+    );
+    for (const [i, name] of names.entries()) {
+      const moment = momentOf(history as History, 29.2 + 3 * i);
+      expect(ask(moment)).toMatchObject({
+        passage: {
+          name,
+          loss: { isDown: true, error: expect.stringMatching(/connection refused/) },
+        },
+        options: [],
+      });
+      expect(picture(moment).said).toContain(texts.en.isDown);
+    }
   });
 
   test('names users, never tokens, and says which right is missing', () => {

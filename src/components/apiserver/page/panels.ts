@@ -1,4 +1,5 @@
 import { figure, panel } from '../../panel';
+import { FLAG_NAMES } from '../flagNames';
 
 /** The control plane: everybody around the gate, and the nodes with their pods. */
 export const cluster = panel({
@@ -32,6 +33,7 @@ export const pipeline = panel({
   least: { width: 680, height: 420 },
   half: { width: 340, height: 340 },
   isLong: true,
+  givesWay: true,
   insteadOf: 'cluster',
   offered: ({ kube }) => kube !== null,
   asked: {
@@ -53,11 +55,8 @@ export const gate = figure({
     'names',
     'switches',
     'file',
-    'allow-privileged',
-    'token-auth-file',
-    'cors-allowed-origins',
-    'enable-admission-plugins',
     'filled',
+    ...FLAG_NAMES,
   ],
   asks: 'below',
   glides: true,
@@ -72,6 +71,7 @@ export const stations = panel({
   least: { width: 680, height: 360 },
   half: { width: 340, height: 260 },
   insteadOf: 'cluster',
+  givesWay: true,
   figure: 'gate',
   offered: ({ kube }) => kube !== null,
   load: async () => ({ default: (await import('./gate/GateFigure')).GatePicture }),

@@ -1,14 +1,15 @@
 import '../cluster.css';
 import './gate.css';
 import { useState } from 'react';
+import { lessonStepAt } from '../../../../store/steps';
 import { changeView, select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { FigureProps, PanelProps, Size } from '../../../panel';
 import { drawCluster } from '../drawCluster';
-import { layoutGate, scaleIn } from './gateLayout';
-import { SWITCHES, texts } from './gateTexts';
+import { layoutGate, liveLayers, scaleIn } from './gateLayout';
+import { texts } from './gateTexts';
 
 /** The request pipeline as a lesson's picture. */
 export default function GateFigure(props: FigureProps) {
@@ -16,7 +17,7 @@ export default function GateFigure(props: FigureProps) {
   const [gate, coming] = [instant.objects.get('gate'), glide?.objects.get('gate')];
   if (gate?.kind !== 'gate') return null;
   const next = coming?.kind === 'gate' ? { gate: coming, share: glide?.share ?? 0 } : null;
-  const scale = scaleIn(props.room, ever);
+  const scale = scaleIn(props.room, ever, show);
   const onPaper = ({ width, height }: Size) => ({ width: width / scale, height: height / scale });
   const room = { ...onPaper(props.room), x: props.room.x / scale, y: props.room.y / scale };
   const size = onPaper(props.size);
@@ -34,17 +35,21 @@ export default function GateFigure(props: FigureProps) {
   );
 }
 
-/** The others belong to their sentence. */
-const LASTING = ['rights', 'quota', 'names', 'file', ...SWITCHES];
 /** With less room than this it is drawn smaller. */
 const LEAST = { width: 980, height: 420 };
 /** For what a mark says when it is clicked. */
 const LINE = 44;
 
-/** The picture that a lesson has ended on, at the cursor of whichever branch. */
+/** The picture of the lesson's step at the cursor of whichever branch. */
 export function GatePicture({ size, side, variant }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
+  const layers = useOrreryState(({ run, place, instant }) => {
+    if (run === null) return undefined;
+    const { lesson } = run.input.scenario;
+    // The closing task is set on the last picture, whenever its deeds are done.
+    const isTask = place.page === 'stage' && place.cameFrom === lesson.length;
+    return lesson.at(isTask ? -1 : lessonStepAt(run.lesson.steps, instant.at))?.scene?.show;
+  });
   const { store } = useOrrery();
   const [selection, setSelection] = useState<string | null>(null);
   const gate = new Map(useAsked('scenery', { figure: 'gate' }, side)).get('gate');
@@ -57,8 +62,7 @@ export function GatePicture({ size, side, variant }: PanelProps) {
     select(store, { kind: 'entity', id: gate.id });
     changeView(store, { setting, inspectorOpen: true, hint: false });
   };
-  const last = lesson?.at(-1)?.scene?.show ?? [];
-  const show = new Set(['stations', 'request', ...last.filter((one) => LASTING.includes(one))]);
+  const show = liveLayers(layers ?? [], gate);
   const isNarrow = size.width < 620;
   const height = variant === 'article' ? 404 : size.height - LINE;
   const scale = Math.max(

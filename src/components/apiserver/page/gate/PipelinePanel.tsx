@@ -6,11 +6,11 @@ import { printTime } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps, Side } from '../../../panel';
 import type { Among, Passage, Step } from '../../passages';
-import { decisionsOf, type GateTexts, texts, verdictOf } from './gateTexts';
+import { decisionsOf, type GateTexts, partingOf, silenceOf, texts, verdictOf } from './gateTexts';
 import { draftOf, WhatIfForm } from './WhatIfForm';
 
 /** From this width on all stages stand in one line. */
-const WIDE = { desk: 680, wall: 960 };
+const WIDE = { desk: 640, wall: 960 };
 const AMONG: readonly Among[] = ['all', 'refused', 'changes', 'mine'];
 
 /** Any request of the run with all its stages, and the same request under another option. */
@@ -37,9 +37,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
     setOwn(next);
     if (side === 'own') changeView(store, { request: next.request });
   };
-  const [mark, setMark] = useState<{ request: string; stage: Step; isSecond: boolean } | null>(
-    null,
-  );
+  const [mark, setMark] = useState<{ of: string; stage: Step; isSecond: boolean } | null>(null);
   const answer = useAsked('pipeline', { ...choice, option }, side);
   // No link says how the list was narrowed, so what that has brought up becomes the chosen request.
   const isNarrowed = side === 'own' && (own.among !== 'all' || own.search !== '');
@@ -50,9 +48,11 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
   }, [store, found]);
   if (answer === undefined) return <div data-busy />;
   const { passage, variant, options, requests } = answer;
-  const marked = mark?.request === passage?.id ? mark : null;
+  const shown = `${passage?.id} ${option}`;
+  const marked = mark?.of === shown ? mark : null;
+  const parting = partingOf(answer, words);
   const told = (marked?.isSecond === false ? null : variant) ?? passage;
-  const stage = marked?.stage ?? (told && tellingStage(told));
+  const stage = marked?.stage ?? parting?.stage ?? (told && tellingStage(told));
   const draft = draftOf(passage, answer.cast);
   const track = (one: Passage) => (
     <Track
@@ -60,7 +60,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
       isSecond={one === variant}
       chosen={one === told ? stage : null}
       words={words}
-      onChoose={(next) => setMark({ request: one.id, stage: next, isSecond: one === variant })}
+      onChoose={(next) => setMark({ of: shown, stage: next, isSecond: one === variant })}
     />
   );
   return (
@@ -98,7 +98,13 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
         {told === null ? (
           <div />
         ) : (
-          <Why passage={told} stage={stage} option={told === variant ? option : ''} words={words} />
+          <Why
+            passage={told}
+            stage={stage}
+            option={told === variant ? answer.option : ''}
+            cause={told === variant && stage === parting?.stage ? parting.cause : ''}
+            words={words}
+          />
         )}
         <div className="pipeline-requests">
           <div className="pipeline-row">
@@ -146,7 +152,8 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
 });
 
 /** What one asks first: where it is held, else what was made of its object, else who allowed it. */
-function tellingStage({ steps }: Passage): Step {
+function tellingStage({ steps, stage }: Passage): Step | null {
+  if (stage === null) return null;
   const held = steps.find(({ fate }) => fate === 'stopped' || fate === 'waiting');
   return (held ?? steps.find(({ changes }) => changes.length > 0))?.stage ?? 'authorization';
 }
@@ -159,7 +166,7 @@ function Track(props: {
   onChoose: (stage: Step) => void;
 }) {
   const { passage, isSecond, chosen, words, onChoose } = props;
-  const { steps, answer, origin } = passage;
+  const { steps, answer, origin, loss } = passage;
   return (
     <>
       <ol className={isSecond ? 'pipeline-track second' : 'pipeline-track'}>
@@ -180,27 +187,34 @@ function Track(props: {
           </li>
         ))}
       </ol>
-      <p className="pipeline-verdict" data-refused={(answer?.code ?? 0) >= 400}>
-        <b>
-          {answer === null
-            ? words[passage.stage === null ? 'unarrived' : 'unanswered']
-            : verdictOf(answer)}
-        </b>{' '}
-        <code lang="en">{answer?.message}</code>{' '}
+      <p
+        className="pipeline-verdict"
+        data-refused={loss !== undefined || (answer?.code ?? 0) >= 400}
+      >
+        <b>{answer === null ? silenceOf(passage, words) : verdictOf(answer)}</b>{' '}
+        <code lang="en">{answer?.message ?? loss?.error}</code>{' '}
         {answer !== null && origin !== '' && (answer.isForPage ? words.handed : words.hidden)}
       </p>
     </>
   );
 }
 
-function Why(props: { passage: Passage; stage: Step | null; option: string; words: GateTexts }) {
-  const { passage, stage, option, words } = props;
+function Why(props: {
+  passage: Passage;
+  stage: Step | null;
+  option: string;
+  cause: string;
+  words: GateTexts;
+}) {
+  const { passage, stage, option, cause, words } = props;
   const step = passage.steps.find((one) => one.stage === stage);
-  if (step === undefined) return <div />;
+  if (step === undefined)
+    return passage.loss ? <div className="pipeline-why">{words.clientSays}</div> : <div />;
   const facts = stage === 'authorization' ? decisionsOf(passage, words) : step.facts;
   return (
     <div className="pipeline-why">
       {option !== '' && <code>{option}</code>}
+      {cause !== '' && <b>{cause}</b>}
       <p>
         {words.stages[step.stage][1]} <b>{words.fates[step.fate]}</b>
       </p>

@@ -1,4 +1,5 @@
 import type { FigureProps } from '../../../panel';
+import { FLAG_NAMES, type FlagName } from '../../commandLine';
 import type { GateView } from '../../gateScenery';
 import type { Fate, Passage } from '../../passages';
 import {
@@ -13,7 +14,7 @@ import {
   type Word,
   withSelection,
 } from '../clusterMarks';
-import { decisionsOf, type GateTexts, SWITCHES, verdictOf } from './gateTexts';
+import { decisionsOf, doingOf, type GateTexts, SWITCHES, silenceOf, verdictOf } from './gateTexts';
 
 /** The pipeline as a lesson tells it: who asks, the stations in the API server and etcd, and the answer under them. */
 
@@ -104,22 +105,43 @@ const ACROSS = { stations: [0.09, 0.235, 0.365, 0.51, 0.695, 0.91], server: 0.80
 const DOWN = { stations: [17, 48, 75, 102, 133, 172], server: 150, store: 156 };
 
 /** In less room than its smallest form needs it is drawn smaller, so that nothing lies under the answers. */
-export function scaleIn({ width, height }: Area, ever: ReadonlySet<string>): number {
+export function scaleIn({ width, height }: Area, ever: ReadonlySet<string>, show = ever): number {
   const isNarrow = width < NARROW;
-  const { head, single, way, noted, foot } = isNarrow ? FORMS.narrow : FORMS.small;
-  const need = head + (hasSwitches(ever) ? single + way : noted) + foot + 12;
+  const form = isNarrow ? FORMS.narrow : FORMS.small;
+  const { head, single, way, noted, foot } = form;
+  const need = head + (hasSwitches(ever) ? single + way : noted) + foot + 12 + moreFor(show, form);
   return Math.max(0.5, Math.min(1, height / need, isNarrow ? 1 : width / 760));
 }
 
-function hasSwitches(layers: ReadonlySet<string>): boolean {
-  return ['switches', ...SWITCHES].some((name) => layers.has(name));
+/** The height that several switches above the stations need beyond that of one. */
+function moreFor(show: ReadonlySet<string>, { row, single }: typeof FORMS.small): number {
+  const rows = show.has('stations') ? Math.ceil(namedIn(show).length / 2) : 0;
+  return Math.max(0, rows * row - single);
 }
 
-/** All of them, or the one that was turned a moment ago, or the one that is spoken of. */
-function switchesIn({ show, gate }: GateInput) {
-  if (show.has('switches')) return SWITCHES;
-  const named = SWITCHES.find((name) => show.has(name));
-  return named ? [SWITCHES.find((name) => gate.turned.includes(name)) ?? named] : [];
+function namedIn(layers: ReadonlySet<string>): FlagName[] {
+  const named = FLAG_NAMES.filter((name) => layers.has(name));
+  return layers.has('switches') ? [...new Set([...SWITCHES, ...named])] : named;
+}
+
+function hasSwitches(layers: ReadonlySet<string>): boolean {
+  return namedIn(layers).length > 0;
+}
+
+/** Those that are spoken of; a single one gives way to one that was turned a moment ago. */
+function switchesIn({ show, gate }: GateInput): FlagName[] {
+  const named = namedIn(show);
+  const turned = [...named, ...FLAG_NAMES].find((name) => gate.turned.includes(name));
+  return named.length === 1 && turned !== undefined ? [turned] : named;
+}
+
+/** The others belong to their sentence. */
+const LASTING = ['rights', 'quota', 'names', 'file', ...FLAG_NAMES];
+
+/** What Explore shows of a step's layers: the stations too, as soon as there is a request. */
+export function liveLayers(step: readonly string[], { passage }: GateView): Set<string> {
+  if (passage === null && step.join() === 'switches') return new Set(step);
+  return new Set(['stations', 'request', ...step.filter((one) => LASTING.includes(one))]);
 }
 
 /** Where everything stands. */
@@ -128,23 +150,22 @@ type Plan = ReturnType<typeof planOf>;
 function planOf(input: GateInput) {
   const { room, ever, show } = input;
   const isNarrow = room.width < NARROW;
-  const isLarge = room.width >= 940 && room.height >= 396;
+  const isLarge = room.width >= 940 && room.height >= 396 + moreFor(show, FORMS.large);
   const form = FORMS[isNarrow ? 'narrow' : isLarge ? 'large' : 'small'];
   const { type, radius, card } = form;
-  const [hasWay, hasAll] = [show.has('stations'), show.has('switches')];
+  const names = switchesIn(input);
+  const [hasWay, hasMany] = [show.has('stations'), names.length > 1];
   const x = room.x + (isNarrow || !hasWay ? 0 : card + 24);
   const width = room.x + room.width - x;
-  const names = switchesIn(input);
-  const columns = hasAll && (hasWay || !isNarrow) ? 2 : 1;
+  const columns = hasMany && (hasWay || !isNarrow) ? 2 : 1;
   const rows = Math.ceil(names.length / columns);
   const head = hasWay ? form.head : FORMS.large.head;
   const alone = Math.min(84, (room.height - head - 24) / rows);
-  const row = hasWay ? (hasAll ? form.row : form.single) : alone;
+  const row = hasWay ? (hasMany ? form.row : form.single) : alone;
   const pad = isLarge ? 10 : 4;
   const board = rows === 0 ? 0 : rows * row + pad;
   const way = hasWay ? (hasSwitches(ever) ? form.way : form.noted) : pad - 3;
-  // All switches take the room of the answer: they are for before there is one.
-  const foot = hasAll ? 0 : form.foot;
+  const foot = hasMany && !hasWay ? 0 : form.foot;
   const top = room.y + Math.max(4, (room.height - head - board - way - foot) / 2);
   const whole = { x, y: top + head, width, height: board + way };
   const start = whole.y + board;
@@ -371,7 +392,7 @@ function storeOf({ texts }: GateInput, { store, type, isNarrow }: Plan): Thing {
   };
 }
 
-function switchesOf({ gate, texts }: GateInput, { switches, isNarrow, type }: Plan): Thing[] {
+function switchesOf({ gate, show, texts }: GateInput, { switches, isNarrow, type }: Plan): Thing[] {
   const { names, columns, row } = switches;
   const isOne = names.length === 1;
   const isTight = isNarrow && columns > 1;
@@ -390,13 +411,14 @@ function switchesOf({ gate, texts }: GateInput, { switches, isNarrow, type }: Pl
     const width = pitch - gap + (column === 0 ? more : -more);
     const value = gate.flags[name] || texts.unset;
     const [upper, lower] = [y + row * 0.4, y + row * 0.79];
+    const isMeant = isOne || show.has(name);
     const isPattern = isOne && name === 'cors-allowed-origins' && value !== texts.unset;
     return {
       ...{ x, y, width, height: row - gap, radius: 4 },
       id: `switch-${name}`,
-      layer: isOne ? name : 'switches',
-      look: isOne ? 'flag meant' : 'flag',
-      label: `--${name}: ${value}. ${texts.switches[name]}`,
+      layer: isMeant ? name : 'switches',
+      look: isMeant ? 'flag meant' : 'flag',
+      label: `--${name}: ${value}. ${doingOf(name, texts)}`,
       words: [
         ...rowsOf([`--${name}`], { x: x + inset, y: upper }, size, 'said'),
         ...rowsOf(
@@ -490,6 +512,10 @@ function senderOf({ gate, texts }: GateInput, plan: Plan, passage: Passage): Thi
 function answerOf(input: GateInput, plan: Plan, passage: Passage | null): Thing[] {
   const { gate, texts, show } = input;
   if (gate.failure !== '') return [saidOf(plan, texts.failed, gate.failure, 'refused', texts.down)];
+  if (passage?.loss)
+    return [
+      saidOf(plan, silenceOf(passage, texts), passage.loss.error, 'refused', texts.clientSays),
+    ];
   if (passage?.answer == null) return [];
   const { answer, origin } = passage;
   const verdict = verdictOf(answer);

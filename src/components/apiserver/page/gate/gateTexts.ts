@@ -1,3 +1,5 @@
+import { FLAG_NAMES, type FlagName } from '../../commandLine';
+import { flagOf } from '../../flags';
 import type { Fate, Passage, Step } from '../../passages';
 
 /** The words of the request pipeline. What a server has printed stays as it is. */
@@ -26,6 +28,77 @@ export function decisionsOf(passage: Passage, words: GateTexts): string[] {
     if (mode === 'RBAC') return `RBAC: ${words.unbound(passage)}`;
     return `${mode}: ${words.nodesOnly}`;
   });
+}
+
+/** What stands in the place of an answer. */
+export function silenceOf({ loss, stage }: Passage, words: GateTexts): string {
+  if (loss?.isDown) return words.isDown;
+  return stage === null && loss === undefined ? words.unarrived : words.unanswered;
+}
+
+/** The study note's switches have a beginner's words; the others those of the server's card. */
+export function doingOf(name: FlagName, words: GateTexts): string {
+  const own: Partial<Record<FlagName, string>> = words.switches;
+  return own[name] ?? words.does(name);
+}
+
+/** The first stage that reads an option; the lists of plugins are read at mutating admission. */
+const READ_AT: Partial<Record<FlagName, Step>> = {
+  'cors-allowed-origins': 'cors',
+  'anonymous-auth': 'authentication',
+  'token-auth-file': 'authentication',
+  'authorization-mode': 'authorization',
+  'allow-privileged': 'validation',
+};
+
+/** The first stage at which a request fares otherwise under `--name=value`, else the one where it might have; and why. */
+export function partingOf(
+  {
+    passage,
+    variant,
+    option,
+  }: { passage: Passage | null; variant: Passage | null; option: string },
+  words: GateTexts,
+): { stage: Step; cause: string } | null {
+  const name = FLAG_NAMES.find((one) => option.startsWith(`--${one}=`));
+  if (passage?.answer == null || variant === null || name === undefined) return null;
+  const { causes } = words;
+  const at = passage.steps.findIndex(
+    (step, i) => JSON.stringify(step) !== JSON.stringify(variant.steps[i]),
+  );
+  const parted = passage.steps[at];
+  if (parted === undefined) {
+    const own = variant.steps.find(({ stage }) => stage === (READ_AT[name] ?? 'mutation'));
+    if (own === undefined || own.fate === 'ahead')
+      return { stage: variant.stage ?? 'cors', cause: `${causes.same} ${causes.unread}` };
+    const isMaster =
+      own.stage === 'authorization' && variant.decisions[0]?.mode === 'system:masters';
+    return {
+      stage: own.stage,
+      cause: `${causes.same} ${isMaster ? causes.masters : words.does(name)}`,
+    };
+  }
+  const pluginsIn = ({ steps, refuser, stage }: Passage) =>
+    [
+      ...(steps[at]?.changes ?? []).map(({ by }) => by),
+      stage === parted.stage ? refuser : '',
+    ].filter(Boolean);
+  const onlyIn = (one: Passage, other: Passage) =>
+    pluginsIn(one).find((plugin) => !pluginsIn(other).includes(plugin));
+  const because = (cause: string) => ({ stage: parted.stage, cause });
+  if (name.endsWith('-plugins')) {
+    // One that comes or goes may change who else has a say: the list tells which of them was switched.
+    const isListed = (plugin: string) => option.split(/[=,]/).includes(plugin);
+    const enables = name === 'enable-admission-plugins';
+    const [gone, added] = [onlyIn(passage, variant), onlyIn(variant, passage)];
+    if (added && enables && isListed(added)) return because(causes.added(added));
+    if (gone && isListed(gone) !== enables) return because(causes.gone(gone));
+    if (added) return because(causes.added(added));
+  }
+  if (name === 'authorization-mode' && parted.stage === 'authentication')
+    return because(causes.anonymous);
+  const known: Readonly<Record<string, string>> = causes.options;
+  return because(known[option] ?? words.does(name));
 }
 
 const en = {
@@ -99,6 +172,28 @@ const en = {
     'advertise-address': 'The address that the Service kubernetes leads to.',
     'cert-dir': 'Where its own certificate lies. Ignored when --tls-cert-file is given.',
   },
+  does: (name: FlagName) => flagOf(name).does.en,
+  causes: {
+    same: 'No difference.',
+    unread: 'This request never comes to a stage that reads the option.',
+    masters: 'This user is in the group system:masters, which passes before any mode is asked.',
+    anonymous:
+      'AlwaysAllow also turns anonymous access off: with it, a request without credentials gets 401.',
+    added: (plugin: string) => `The plugin ${plugin} now runs here.`,
+    gone: (plugin: string) => `The plugin ${plugin} no longer runs here.`,
+    options: {
+      '--allow-privileged=true': 'Validation now accepts a privileged container.',
+      '--allow-privileged=false': 'Validation now refuses a privileged container, whoever asks.',
+      '--anonymous-auth=false':
+        'A request without credentials no longer goes on as system:anonymous.',
+      '--authorization-mode=AlwaysAllow': 'AlwaysAllow lets every known user do everything.',
+      '--authorization-mode=AlwaysDeny':
+        'AlwaysDeny lets nobody pass but the group system:masters.',
+      '--token-auth-file=': 'Without the file, the server does not know this token.',
+    },
+  },
+  isDown: 'The API server is down',
+  clientSays: 'No answer has come, so there is no status code: the error is the client’s own.',
   title: 'Request pipeline',
   none: 'No such request so far.',
   requests: 'Requests',
@@ -196,6 +291,26 @@ const ko: typeof en = {
     'advertise-address': 'kubernetes 서비스가 가리키는 주소예요.',
     'cert-dir': '자기 인증서를 두는 곳이에요. --tls-cert-file이 있으면 무시해요.',
   },
+  does: (name) => flagOf(name).does.ko,
+  causes: {
+    same: '달라지지 않아요.',
+    unread: '이 요청은 그 옵션을 읽는 단계를 지나지 않아요.',
+    masters: '이 사용자는 system:masters 그룹이라서 어떤 인가 방식에도 묻지 않고 통과해요.',
+    anonymous:
+      'AlwaysAllow는 익명 접근도 꺼요. 그래서 이 방식에서는 자격 증명 없는 요청이 401을 받아요.',
+    added: (plugin) => `이제 여기서 ${plugin} 플러그인이 실행돼요.`,
+    gone: (plugin) => `이제 여기서 ${plugin} 플러그인이 실행되지 않아요.`,
+    options: {
+      '--allow-privileged=true': '이제 요청 검증이 privileged 컨테이너를 받아 줘요.',
+      '--allow-privileged=false': '이제 누가 보내든 요청 검증이 privileged 컨테이너를 거절해요.',
+      '--anonymous-auth=false': '자격 증명 없는 요청을 더는 system:anonymous로 받지 않아요.',
+      '--authorization-mode=AlwaysAllow': 'AlwaysAllow는 인증된 사용자에게 모든 일을 허락해요.',
+      '--authorization-mode=AlwaysDeny': 'AlwaysDeny에서는 system:masters 그룹만 통과해요.',
+      '--token-auth-file=': '파일이 없으면 서버가 이 토큰을 몰라요.',
+    },
+  },
+  isDown: 'API 서버가 멈춰 있어요',
+  clientSays: '답이 오지 않아서 상태 코드도 없어요. 이 오류는 클라이언트가 낸 거예요.',
   title: '요청 파이프라인',
   none: '아직 그런 요청이 없어요.',
   requests: '요청',
