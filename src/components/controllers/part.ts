@@ -4,16 +4,19 @@ import { candidate } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
-import { flagsOf, type ManagerFlags } from './flags';
+import { flagsOf, type ManagerFlags } from './managerFlags';
 import { viewControllers } from './observe';
 import { controllersProcess } from './sim/manager';
+import { asStaticPod } from './sim/staticPod';
 import type { ControllersState } from './types';
+
+const manager = asStaticPod(controllersProcess);
 
 /** kube-controller-manager, as the simulation knows it. */
 export const controllers: SimPart = {
   kinds: ['controllers'],
   // Whoever is founded here has this process's state.
-  reacting: () => () => controllersProcess as unknown as Component,
+  reacting: () => () => manager as unknown as Component,
   found: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({
       id: `controllers/${name}`,
@@ -21,6 +24,22 @@ export const controllers: SimPart = {
       starts: true,
     })),
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeFrom: 'controllers',
+  outcome: ({ world }) => ({
+    get queues() {
+      const running = [...world.entities].flatMap(([id, { state }]) =>
+        id.startsWith('controllers/')
+          ? Object.entries((state as ControllersState).controllers)
+          : [],
+      );
+      return Object.fromEntries(
+        running.map(([name, { queue }]) => [
+          name,
+          { waiting: queue.waiting.length + queue.again.length, delayed: queue.delayed.length },
+        ]),
+      );
+    },
+  }),
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('controllers/'))
@@ -41,6 +60,8 @@ function stateOf(name: string, kube: KubeSpec, seed: number): ControllersState {
     syncTime: kube.controllers.syncTime,
     flags: flagsOf({}, kube.release) as ManagerFlags, // the defaults are sound
     failure: null,
+    node: kube.controllers.mirrorOn[kube.controllers.names.indexOf(name)] ?? '',
+    formerStarts: 0,
     connection: connect(certificate('system:kube-controller-manager'), apiServersOf(kube)),
     election: candidate(name, 'kube-controller-manager'),
     recorder: recorder({ component: 'kube-controller-manager' }),

@@ -7,8 +7,8 @@ import type { Bucket, WorkQueue } from '../../kube/client/workqueue';
 import type { Failing } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
-import type { CommandLine } from './commandLine';
-import type { ManagerFlags } from './flags';
+import type { CommandLine } from './flagNames';
+import type { ManagerFlags } from './managerFlags';
 
 /** kube-controller-manager: one process, many controllers. */
 
@@ -16,13 +16,19 @@ export interface ControllersSpec {
   /** Short names of its copies; one of them works, the others stand by. */
   readonly names: readonly string[];
   readonly line: CommandLine;
-  /** How long a worker holds a key before it looks and acts, by the names of controllers. */
+  /** For each copy, the node whose kubelet shows it as a mirror pod. */
+  readonly mirrorOn: readonly string[];
+  /** How long a worker takes from reading its caches to acting, by the names of controllers. */
   readonly syncTime: Readonly<Record<string, Micros>>;
 }
 
 export interface ControllersState extends Failing, Pick<ControllersSpec, 'line' | 'syncTime'> {
   /** What it has made of its command line when it started. */
   readonly flags: ManagerFlags;
+  /** Where its mirror pod stands; '' = it has none. */
+  readonly node: string;
+  /** Starts under earlier command lines: they are no restarts of this pod. */
+  readonly formerStarts: number;
   readonly name: string;
   readonly release: Release;
   readonly connection: Connection;
@@ -88,6 +94,7 @@ export interface Heard {
   readonly asked: number;
   readonly at: Micros;
   readonly answer: Answer;
+  readonly caches: Caches;
 }
 
 /** As a bystander sees it. */

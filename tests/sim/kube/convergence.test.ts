@@ -113,6 +113,7 @@ class Witness {
 }
 
 function judgeContainers(cluster: KubeCluster, kubelet: string): void {
+  judgeIdentities(cluster);
   const { machine } = cluster.stateOf<KubeletState>(kubelet);
   for (const { name, containers } of machine.pods.values()) {
     const running = containers.filter((one) => isRunning(one, cluster.world.at));
@@ -121,8 +122,22 @@ function judgeContainers(cluster: KubeCluster, kubelet: string): void {
   }
 }
 
-function isDone(cluster: KubeCluster, image: string): boolean {
-  const [deployment] = cluster.stored<Deployment>('/registry/deployments/');
+/** Whatever the API server believes: no name runs twice, on one machine or on two. */
+function judgeIdentities(cluster: KubeCluster): void {
+  const names = NODES.flatMap((node) => {
+    const { machine } = cluster.stateOf<KubeletState>(`kubelet/${node}`);
+    return [...machine.pods.values()]
+      .filter(
+        ({ containers }) =>
+          machine.offSince === null && containers.some((one) => isRunning(one, cluster.world.at)),
+      )
+      .map(({ name }) => name);
+  });
+  if (new Set(names).size < names.length) throw new Error(`one identity twice: ${names}`);
+}
+
+function isDone(cluster: KubeCluster, image: string, kind: string): boolean {
+  const [deployment] = cluster.stored<Deployment>(`/registry/${kind.toLowerCase()}s/`);
   const { updatedReplicas, availableReplicas } = deployment?.status ?? {};
   if (updatedReplicas !== REPLICAS || availableReplicas !== REPLICAS) return false;
   const pods = cluster.stored<Pod>('/registry/pods/');
@@ -145,7 +160,7 @@ function repeatWatches(cluster: KubeCluster, events: number): void {
 }
 
 /** A rolling update while one thing after the other goes wrong; fails when it does not come to its end all the same. */
-function arrive(seed: number, faults: readonly Fault[]): void {
+function arrive(seed: number, faults: readonly Fault[], workload = 'Deployment'): void {
   const cluster = new KubeCluster({ cluster: CLUSTER, seed, ready: 6 });
   const witness = new Witness();
   let over: { readonly at: number; readonly deed: Deed }[] = [];
@@ -157,10 +172,10 @@ function arrive(seed: number, faults: readonly Fault[]): void {
       return holds();
     }, within);
 
-  cluster.type({ do: 'apply', objects: [version('v1')] });
+  cluster.type({ do: 'apply', objects: [{ ...version('v1'), kind: workload }] });
   // The real controller, too, counts only the ReplicaSets that it has seen: an update before that may exceed the bound.
-  until(() => isDone(cluster, 'v1'), 20);
-  cluster.act({ do: 'apply', objects: [version('v2')] });
+  until(() => isDone(cluster, 'v1', workload), 20);
+  cluster.act({ do: 'apply', objects: [{ ...version('v2'), kind: workload }] });
   for (const { kind, target, after, lasts } of faults) {
     const next = cluster.events.length + after;
     until(() => cluster.events.length >= next, 100);
@@ -171,9 +186,9 @@ function arrive(seed: number, faults: readonly Fault[]): void {
   }
   until(() => over.length === 0, 100);
   // Its first try may have come to nothing.
-  cluster.act({ do: 'apply', objects: [version('v2')] });
+  cluster.act({ do: 'apply', objects: [{ ...version('v2'), kind: workload }] });
   // What was created or deleted and never seen is waited for up to 5 minutes.
-  until(() => isDone(cluster, 'v2'), 400);
+  until(() => isDone(cluster, 'v2', workload), 400);
 }
 
 const RUNS = process.env.ORRERY_FULL === '1' ? 500 : 50;
@@ -183,10 +198,46 @@ it(
   'a rolling update arrives whatever dies, freezes, lags, comes twice or is cut off on its way',
   () => {
     const faults = fc.array(fault, { minLength: 1, maxLength: 10 });
-    fc.assert(fc.property(fc.nat(1_000), faults, arrive), { numRuns: RUNS });
+    fc.assert(
+      fc.property(fc.nat(1_000), faults, (seed, all) => arrive(seed, all)),
+      { numRuns: RUNS },
+    );
   },
   PATIENCE,
 );
+
+it(
+  'a StatefulSet arrives too, and never runs two pods of one identity',
+  () => {
+    const faults = fc.array(fault, { minLength: 4, maxLength: 10 });
+    const holds = fc.property(fc.nat(1_000), faults, (seed, all) =>
+      arrive(seed, all, 'StatefulSet'),
+    );
+    fc.assert(holds, { numRuns: process.env.ORRERY_FULL === '1' ? 60 : 3 });
+  },
+  PATIENCE,
+);
+
+it('but it does when somebody forces the pod of a node that is cut off', () => {
+  const cluster = new KubeCluster({ cluster: { nodes: 2, etcd: { members: 1 } }, ready: 6 });
+  cluster.type({ do: 'apply', objects: [{ ...version('v1', 1), kind: 'StatefulSet' }] });
+  cluster.for(6);
+  const target = cluster.stored<Pod>('/registry/pods/')[0]?.spec.nodeName;
+  cluster.ask(
+    'PATCH',
+    `/api/v1/nodes/${target}`,
+    { spec: { unschedulable: true } },
+    { 'content-type': 'application/merge-patch+json' },
+  );
+  cluster.act({ do: 'isolate', target });
+  const after = (gracePeriodSeconds: number) => () => {
+    cluster.ask('DELETE', '/api/v1/namespaces/default/pods/web-0', { gracePeriodSeconds });
+    cluster.for(8);
+    judgeIdentities(cluster);
+  };
+  expect(after(1)).not.toThrow();
+  expect(after(0)).toThrow('one identity twice');
+});
 
 it('four pods are replaced in the steps that were recorded of the real controllers', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 3 }, ready: 6 });

@@ -1,8 +1,10 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../kube/api';
+import type { Autoscaler } from '../../../kube/autoscalers';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
+import type { BatchJob } from '../../../kube/jobs';
 import { selects } from '../../../kube/labelSelectors';
 import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
@@ -20,7 +22,9 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  ReplicationController,
   Service,
+  StatefulSet,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
 import { ask, fail, type Job, type Sync } from './syncing';
@@ -31,9 +35,13 @@ import { ask, fail, type Job, type Sync } from './syncing';
 interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
+  readonly replicationcontrollers: ReplicationController;
+  readonly statefulsets: StatefulSet;
+  readonly horizontalpodautoscalers: Autoscaler;
   readonly deployments: Deployment;
   readonly daemonsets: DaemonSet;
   readonly controllerrevisions: ControllerRevision;
+  readonly jobs: BatchJob;
   readonly nodes: Node;
   readonly services: Service;
   readonly endpoints: Endpoints;
@@ -55,9 +63,13 @@ export type Cache = keyof Kinds;
 export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
+  replicationcontrollers: { apiVersion: 'v1', resource: 'replicationcontrollers' },
+  statefulsets: { apiVersion: 'apps/v1', resource: 'statefulsets' },
+  horizontalpodautoscalers: { apiVersion: 'autoscaling/v2', resource: 'horizontalpodautoscalers' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
   daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
   controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
+  jobs: { apiVersion: 'batch/v1', resource: 'jobs' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
   services: { apiVersion: 'v1', resource: 'services' },
   endpoints: { apiVersion: 'v1', resource: 'endpoints' },
@@ -172,7 +184,7 @@ type Selecting = KubeObject & { readonly spec: { readonly selector: LabelSelecto
 
 /**
  * Which of these objects an owner controls, after it has taken those that nobody has and that its selector chooses,
- * and has let go of those that it does not choose any more.
+ * and has let go of those that it does not choose any more. `finalizers` come and go with its control.
  */
 export function* claim<O extends KubeObject>(
   job: Pick<Job, 'note'>,
@@ -180,6 +192,8 @@ export function* claim<O extends KubeObject>(
   owner: Selecting,
   ownerCache: Cache,
   candidates: readonly O[],
+  finalizers?: readonly string[],
+  isMember: (object: O) => boolean = () => true,
 ): Sync<O[]> {
   const claimed: O[] = [];
   const errors: string[] = [];
@@ -187,7 +201,7 @@ export function* claim<O extends KubeObject>(
   let mayAdopt: string | null = null;
   for (const object of candidates) {
     const controller = controllerOf(object);
-    const isChosen = selects(owner.spec.selector, object.metadata.labels);
+    const isChosen = selects(owner.spec.selector, object.metadata.labels) && isMember(object);
     if (controller !== null && controller.uid !== owner.metadata.uid) continue;
     if (controller !== null && isChosen) {
       claimed.push(object);
@@ -195,7 +209,9 @@ export function* claim<O extends KubeObject>(
     }
     if (isEnding) continue;
     if (controller !== null) {
-      const { code, error } = yield* ask(patching(cache, object, releaseOf(object, owner)));
+      const { code, error } = yield* ask(
+        patching(cache, object, releaseOf(object, owner, finalizers)),
+      );
       // It has gone, or it has no owner any more: that is what was wanted.
       if (error !== '' && code !== 404 && code !== 422) errors.push(error);
       continue;
@@ -207,7 +223,11 @@ export function* claim<O extends KubeObject>(
       errors.push(`can't adopt ${object.kind} ${keyOf(object)} (${uid}): ${mayAdopt}`);
       continue;
     }
-    const metadata = { uid, ownerReferences: [referenceOf(owner)] };
+    const metadata = {
+      uid,
+      ownerReferences: [referenceOf(owner)],
+      ...(finalizers && { finalizers }),
+    };
     const adopted = yield* ask(patching(cache, object, { metadata }));
     if (adopted.error === '') {
       job.note('adopted', { object: keyOf(object), owner: keyOf(owner) });
@@ -218,9 +238,14 @@ export function* claim<O extends KubeObject>(
   return claimed;
 }
 
-function releaseOf({ metadata }: KubeObject, owner: KubeObject): object {
+function releaseOf(
+  { metadata }: KubeObject,
+  owner: KubeObject,
+  finalizers?: readonly string[],
+): object {
   const gone = { $patch: 'delete', uid: owner.metadata.uid };
-  return { metadata: { uid: metadata.uid, ownerReferences: [gone] } };
+  const off = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers };
+  return { metadata: { uid: metadata.uid, ownerReferences: [gone], ...off } };
 }
 
 /** The cache may not know yet that an owner goes, and it would take things with it: only the server can tell. */

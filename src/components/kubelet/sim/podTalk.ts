@@ -8,6 +8,7 @@ import { isTrue } from '../../apiserver/objects';
 import type { Asking, KubeletState, PodMessage, RuntimePod } from '../types';
 import { isRunning } from './containerd';
 import { type KubeletTurn, runtimeOf, setRuntime } from './kubeletTurn';
+import { isHung } from './software';
 
 /**
  * Pods that ask each other, by messages between their machines. The asking machine watches who is ready, as its
@@ -26,26 +27,33 @@ function askingOf({ now }: KubeletTurn, pod: RuntimePod | null): Asking | null {
   return asker?.program.asks ?? null;
 }
 
-function cacheName({ namespace }: RuntimePod, { label }: Asking): string {
+function cacheName(namespace: string, label: string): string {
   return `peers/${namespace}/${label}`;
+}
+
+export function watchPeers(turn: KubeletTurn, namespace: string, label: string): void {
+  const name = cacheName(namespace, label);
+  const query = `labelSelector=${encodeURIComponent(label)}`;
+  // No node may see the pods of others: this watch stands in for the controller that makes endpoints of them.
+  const credentials = { account: 'endpointslice-controller' };
+  if (turn.state.connection.informers[name] === undefined)
+    follow(turn, name, { apiVersion: 'v1', resource: 'pods', namespace, query, credentials });
+}
+
+export function readyPeers(state: KubeletState, namespace: string, label: string): Pod[] {
+  return cached<Pod>(state, cacheName(namespace, label)).filter(
+    ({ metadata, spec, status }) =>
+      metadata.deletionTimestamp === undefined &&
+      isTrue(status?.conditions, 'Ready') &&
+      state.neighbours.includes(spec.nodeName ?? ''),
+  );
 }
 
 export function beginAsking(turn: KubeletTurn, uid: string): void {
   const pod = runtimeOf(turn, uid);
   const asks = askingOf(turn, pod);
   if (pod === null || asks === null) return;
-  const { namespace } = pod;
-  const query = `labelSelector=${encodeURIComponent(asks.label)}`;
-  // No node may see the pods of others: this watch stands in for the controller that makes endpoints of them.
-  const credentials = { account: 'endpointslice-controller' };
-  if (turn.state.connection.informers[cacheName(pod, asks)] === undefined)
-    follow(turn, cacheName(pod, asks), {
-      apiVersion: 'v1',
-      resource: 'pods',
-      namespace,
-      query,
-      credentials,
-    });
+  watchPeers(turn, pod.namespace, asks.label);
   askLater(turn, asks, { type: 'ASK_POD', uid, count: 0 });
 }
 
@@ -68,12 +76,7 @@ function ask(turn: KubeletTurn, { type, uid, count }: AskBody): void {
   const asks = askingOf(turn, pod);
   if (pod === null || asks === null) return;
   askLater(turn, asks, { type, uid, count: count + 1 });
-  const peers = cached<Pod>(turn.state, cacheName(pod, asks)).filter(
-    ({ metadata, spec, status }) =>
-      metadata.deletionTimestamp === undefined &&
-      isTrue(status?.conditions, 'Ready') &&
-      turn.state.neighbours.includes(spec.nodeName ?? ''),
-  );
+  const peers = readyPeers(turn.state, pod.namespace, asks.label);
   const peer = peers[count % peers.length];
   if (peer === undefined) return;
   const body: PodMessage = {
@@ -97,6 +100,12 @@ function listens(pod: RuntimePod | null, now: Micros, port = 0): boolean {
   );
 }
 
+function hangs(pod: RuntimePod | null, now: Micros): boolean {
+  return (pod?.containers ?? []).some(
+    (one) => isRunning(one, now) && isHung(one.program, now - one.startedAt),
+  );
+}
+
 /** The API server calls a pod: that needs a machine with power, and no kubelet. */
 export function answerCall(
   { machine, address }: KubeletState,
@@ -108,6 +117,7 @@ export function answerCall(
   const pods = [...machine.pods.values()].filter(
     ({ sandbox }) => ip === address || ip === sandbox?.address,
   );
+  if (pods.some((pod) => listens(pod, at, port) && hangs(pod, at))) return [];
   const reply = {
     ...body,
     type: 'PodReply',
@@ -118,7 +128,8 @@ export function answerCall(
 
 function answer(turn: KubeletTurn, question: PodMessage): void {
   const { now, event } = turn;
-  if (listens(runtimeOf(turn, question.peerUid), now))
+  const peer = runtimeOf(turn, question.peerUid);
+  if (listens(peer, now) && !hangs(peer, now))
     turn.effects.push({ kind: 'send', to: event.from, body: { ...question, type: 'PodAnswer' } });
 }
 
