@@ -208,7 +208,7 @@ describe('the pipeline', () => {
     const names = ['one', 'two'];
     const { history } = doing(
       options,
-      { do: 'crash', target: 'apiserver' },
+      { do: 'crash', target: 'apiserver', signal: 'KILL' },
       ...names.map((name) =>
         requestOf({ verb: 'get', what: 'pod', name, namespace: 'a' }, undefined),
       ),
