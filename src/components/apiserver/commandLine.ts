@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { nearest, suggestion } from '../suggest';
-import { FLAG_NAMES } from './flagNames';
+import { FLAG_NAMES } from './optionNames';
 
 /** How documents and verbs write flags, the controller-manager's too, and an API server's files. */
 

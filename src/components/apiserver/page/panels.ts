@@ -1,5 +1,5 @@
 import { figure, panel } from '../../panel';
-import { FLAG_NAMES } from '../flagNames';
+import { FLAG_NAMES } from '../optionNames';
 
 /** The control plane: everybody around the gate, and the nodes with their pods. */
 export const cluster = panel({
