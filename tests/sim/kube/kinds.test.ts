@@ -136,7 +136,7 @@ test('what is only stored is listed as that, and has a card that says so', () =>
   const listed = [...viewObjects(cluster.world)].filter(
     ([id, { kind }]) => kind === 'listed' && id.replace(/\/.*/, '') in CARDS,
   );
-  expect(listed).toHaveLength(9);
+  expect(listed).toHaveLength(idle.length);
   expect(cluster.stored('/registry/pods/')).toEqual([]);
 });
 
