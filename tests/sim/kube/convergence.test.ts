@@ -239,6 +239,14 @@ it('but it does when somebody forces the pod of a node that is cut off', () => {
   expect(after(0)).toThrow('one identity twice');
 });
 
+it('an API server whose try to connect to etcd was lost tries again', () => {
+  const cluster = new KubeCluster({ cluster: { nodes: 0, etcd: { members: 1 } } });
+  cluster.act({ do: 'isolate', target: 'e1' });
+  cluster.for(12);
+  cluster.act(MEND('e1'));
+  expect(cluster.ask('GET', '/api/v1/namespaces/default').code).toBe(200);
+});
+
 it('four pods are replaced in the steps that were recorded of the real controllers', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 3 }, ready: 6 });
   cluster.type({ do: 'apply', objects: [version('v1', 4)] });

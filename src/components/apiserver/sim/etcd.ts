@@ -35,7 +35,11 @@ export function askEtcd(
 /** Something that is not answered, but speaks for itself: a watch, or a question about one. Returns its id. */
 export function openStream(turn: ServerTurn, kv: LocalRequest): string {
   const id = nextId(turn);
-  send(turn, id, endpointOf(turn.state.etcd), kv);
+  const { etcd } = turn.state;
+  const unreachable = { type: 'UNREACHABLE', peer: endpointOf(etcd) };
+  send(turn, id, unreachable.peer, kv);
+  // On a connection that has broken before, nobody else would ever say that this was lost.
+  if (!etcd.isOpen && kv.op === 'watch') wake(turn, 'dial', DIALING, unreachable);
   return id;
 }
 
@@ -67,6 +71,7 @@ function setEtcd(turn: ServerTurn, change: Partial<EtcdConnection>): void {
 export function opened(turn: ServerTurn): void {
   const { etcd } = turn.state;
   if (etcd.isOpen) return;
+  turn.effects.push({ kind: 'cancel', key: 'dial' });
   const to = endpointOf(etcd);
   const calls = etcd.calls.map((call) =>
     call.to === '' ? { ...call, to, since: turn.now } : call,
@@ -120,6 +125,8 @@ function moveOn(turn: ServerTurn, after: number): void {
 
 /** gRPC waits a second before it tries the same addresses again (backoff, BaseDelay). */
 const REDIAL = 1_000_000;
+/** It gives a try to connect so long (minConnectTimeout). */
+const DIALING = 20_000_000;
 
 function isRepeatable({ kv }: EtcdCall): boolean {
   return (
