@@ -92,15 +92,15 @@ lesson:
       question: { en: When is the pod replaced?, ko: 파드는 언제 대체될까요? }
       reveal: { moment: made }
       options:
-        - text: { en: "At once, by the other copy", ko: 다른 쪽이 바로 해요 }
+        - text: { en: At once, ko: 다른 쪽이 바로 해요 }
           if: { at: 18s, path: *active, equals: 3 }
           because:
-            en: It may not begin before the lease has run out.
+            en: The other copy may not begin before the lease has run out.
             ko: 리스가 끝나기 전에는 시작할 수 없어요.
-        - text: { en: After some 15 to 20 seconds, ko: 15~20초쯤 뒤에 }
+        - text: { en: In 15 to 20 s, ko: 15~20초쯤 뒤에 }
           if: { moment: made }
           because: { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
-        - text: { en: "Never: nobody saw it go", ko: "안 돼요, 아무도 못 봤으니까요" }
+        - text: { en: Never, ko: "안 돼요, 아무도 못 봤으니까요" }
           because:
             en: Whoever takes over counts the pods anew.
             ko: 이어받은 쪽이 파드를 새로 세요.
@@ -145,8 +145,8 @@ closing:
     en: Cut the working copy’s network instead of killing it. Do both ever work at once?
     ko: 죽이지 말고 네트워크를 끊어 보세요. 둘이 함께 일할 때가 있을까요?
   because:
-    en: No. A copy that cannot renew gives up by itself, before its lease runs out.
-    ko: 없어요. 갱신하지 못하는 쪽은 리스가 끝나기 전에 스스로 그만둬요.
+    en: They never worked at once. A copy that cannot renew gives up by itself, before its lease runs out.
+    ko: 함께 일한 때는 없어요. 갱신하지 못하는 쪽은 리스가 끝나기 전에 스스로 그만둬요.
   deeds:
     - label: { en: Cut copy 2 off, ko: 사본 2의 네트워크 끊기 }
       at: 46s

@@ -18,7 +18,7 @@ interface Desk {
 const COLUMNS = ['cache', 'queue', 'worker', 'later', 'last'] as const;
 
 /** A frame for each copy of the process; in the one that works, a lane for each controller. */
-export default function LanesPanel({ instant, side, size }: PanelProps) {
+export default function LanesPanel({ instant, side, size, variant }: PanelProps) {
   const say = texts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const [chosen, choose] = useState('');
@@ -63,7 +63,7 @@ export default function LanesPanel({ instant, side, size }: PanelProps) {
   const [copyName, controller = '', part] = chosen.split(' ');
   const copy = view.copies.find(({ name, role }) => name === copyName && role === 'leads');
   return (
-    <div className="loops" data-wide={size.width >= 760}>
+    <div className="loops" data-variant={variant} data-wide={size.width >= 760}>
       <p aria-live="polite">
         {whys.get(chosen) ?? say.hint}{' '}
         {copy && part === 'name' && side === 'own' && (

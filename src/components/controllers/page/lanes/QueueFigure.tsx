@@ -185,8 +185,8 @@ function changes({ view, say, at: { changes: room, type } }: Setting): Mark[] {
     span: [i * 0.16, 0.3 + i * 0.16],
     is: { entity: `change-${id}`, label: say.brought(name, key) },
     words: fitted(
-      [name, `…${name.slice(-5)}`].map((one) =>
-        replicas === null ? `${one} ${say.pod(isDeleted)}` : say.scaled(one, replicas),
+      (name === shortKey(key) ? [name, `…${name.slice(-4)}`] : [say.pod]).map((one) =>
+        replicas === null ? `${one} ${say.fate(isDeleted)}` : say.scaled(one, replicas),
       ),
       [type, type - 2],
       room.width - type / 2,
