@@ -85,6 +85,7 @@ export function startCluster(
     step: 0,
     entities: Roster.of(
       founded.map(({ id, state }): [string, Slot] => [id, { state, timers: Cells.none() }]),
+      new Set(founded.filter(({ isOfFleet }) => isOfFleet).map(({ id }) => id)),
     ),
     queue: Heap.of(starters.map(({ id }, seq) => startOf(id, seq))),
     posted: starters.length,

@@ -328,6 +328,8 @@ export interface Founded {
   readonly state: unknown;
   /** It starts at time 0; others wait until they are told to. */
   readonly starts: boolean;
+  /** One of very many that one component plays: the world keeps them as one, and each keeps its address. */
+  readonly isOfFleet?: boolean;
 }
 
 export interface Machines {

@@ -6,8 +6,8 @@ export class Cells<V> implements Iterable<readonly [string, V]> {
   private constructor(
     private readonly key: string,
     private readonly value: V | null,
-    /** null = this is the end, which holds nothing. */
-    private readonly rest: Cells<V> | null,
+    /** null = this is the end, which holds nothing. Written only while a copy is made. */
+    private rest: Cells<V> | null,
   ) {}
 
   private static readonly END = new Cells<never>('', null, null);
@@ -28,10 +28,19 @@ export class Cells<V> implements Iterable<readonly [string, V]> {
   }
 
   without(key: string): Cells<V> {
-    if (this.rest === null) return this;
-    if (this.key === key) return this.rest;
-    const rest = this.rest.without(key);
-    return rest === this.rest ? this : new Cells(this.key, this.value, rest);
+    // No recursion: the API server of a thousand nodes has thousands of timers.
+    let found: Cells<V> = this;
+    while (found.rest !== null && found.key !== key) found = found.rest;
+    if (found.rest === null) return this;
+    if (found === this) return found.rest;
+    const first = new Cells(this.key, this.value, this.rest);
+    let last = first;
+    for (let cell = this.rest; cell !== null && cell !== found; cell = cell.rest) {
+      last.rest = new Cells(cell.key, cell.value, cell.rest);
+      last = last.rest;
+    }
+    last.rest = found.rest;
+    return first;
   }
 
   /** Latest first. */

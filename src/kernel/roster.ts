@@ -9,29 +9,40 @@ export class Roster<V> implements Iterable<readonly [string, V]> {
   private constructor(
     private readonly positions: ReadonlyMap<string, number>,
     private readonly items: Vector<V>,
+    /** Many of a kind, kept as one: a change of anybody else does not copy them. Their positions are negative. */
+    private readonly fleet: Vector<V>,
     /** Keys by what they begin with, as far as somebody has asked; all versions share it. */
     private readonly groups = new Map<string, readonly string[]>(),
   ) {}
 
   /** Of several values of one key the last one counts. */
-  static of<V>(entries: Iterable<readonly [string, V]>): Roster<V> {
+  static of<V>(entries: Iterable<readonly [string, V]>, fleet?: ReadonlySet<string>): Roster<V> {
     const sorted = [...new Map(entries)].sort(([a], [b]) => (a < b ? -1 : 1));
-    return new Roster(
-      new Map(sorted.map(([key], position) => [key, position])),
-      Vector.of(sorted.map(([, value]) => value)),
-    );
+    const single: V[] = [];
+    const many: V[] = [];
+    const positions = new Map<string, number>();
+    for (const [key, value] of sorted)
+      positions.set(key, fleet?.has(key) ? -many.push(value) : single.push(value) - 1);
+    return new Roster(positions, Vector.of(single), Vector.of(many));
+  }
+
+  private at(position: number): V | undefined {
+    return position < 0 ? this.fleet.at(~position) : this.items.at(position);
   }
 
   get(key: string): V | undefined {
     const position = this.positions.get(key);
-    return position === undefined ? undefined : this.items.at(position);
+    return position === undefined ? undefined : this.at(position);
   }
 
   /** With another value of a known key. */
   with(key: string, value: V): Roster<V> {
     const position = this.positions.get(key);
     if (position === undefined) broken(`${key} was there from the start`);
-    return new Roster(this.positions, this.items.with(position, value), this.groups);
+    const { positions, items, fleet, groups } = this;
+    return position < 0
+      ? new Roster(positions, items, fleet.with(~position, value), groups)
+      : new Roster(positions, items.with(position, value), fleet, groups);
   }
 
   keys(): IterableIterator<string> {
@@ -49,7 +60,7 @@ export class Roster<V> implements Iterable<readonly [string, V]> {
   }
 
   *[Symbol.iterator](): Iterator<readonly [string, V]> {
-    for (const [key, position] of this.positions) yield [key, this.items.at(position) as V]; // within the list
+    for (const [key, position] of this.positions) yield [key, this.at(position) as V]; // within the list
   }
 
   toJSON(): Record<string, V> {

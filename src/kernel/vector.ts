@@ -34,7 +34,7 @@ export class Vector<T> implements Iterable<T> {
   }
 
   append(item: T): Vector<T> {
-    return Vector.of([...this, item]);
+    return new Vector(this.with(this.length, item).chunks, this.length + 1);
   }
 
   *[Symbol.iterator](): Iterator<T> {

@@ -180,3 +180,10 @@ test('canonical JSON does not depend on the order of keys', () => {
   );
   expect(canonicalJson({ a: 1, b: 2 })).toBe(canonicalJson({ b: 2, a: 1 }));
 });
+
+test('the oldest of very many cells goes, and the version before keeps it', () => {
+  let cells = Cells.none<number>();
+  for (let i = 0; i < 2_000; i += 1) cells = cells.with(`${i}`, i);
+  expect([...cells.without('0')]).toEqual([...cells].slice(0, -1));
+  expect(cells.get('0')).toBe(0);
+});

@@ -14,6 +14,8 @@ import { NO_PRESSURE } from './sim/pressure';
 import { cpuUse, memoryUse, sumOf } from './sim/usage';
 import { type KubeletSpec, type KubeletState, type PodWorker, ZONE } from './types';
 
+const FLEET_BEYOND = 200;
+
 /** The nodes' kubelets, as the simulation knows them. */
 export const kubelet: SimPart = {
   kinds: ['kubelet'],
@@ -25,6 +27,7 @@ export const kubelet: SimPart = {
       id: `kubelet/${spec.name}`,
       state: { ...stateOf(spec, kube as KubeSpec, seed, i), neighbours }, // there are nodes only then
       starts: !spec.joinsLater,
+      isOfFleet: neighbours.length > FLEET_BEYOND,
     }));
   },
   machineOf: (id) => id.slice(id.indexOf('/') + 1),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { MemberState } from '../../../src/components/etcd/types';
 import { viewKubelet } from '../../../src/components/kubelet/observe';
 import type { KubeletState } from '../../../src/components/kubelet/types';
 import { parseTime } from '../../../src/kube/time';
@@ -557,4 +558,19 @@ test('a pod fails at its deadline, whether it runs or still waits for its image'
       reason: 'DeadlineExceeded',
     });
   expect(cluster.container('waits')?.state.terminated?.reason).toBe('ContainerStatusUnknown');
+});
+
+test('a node of a fleet is named by verbs as any other, and etcd keeps nothing of what has waited', () => {
+  const nodes = Array.from({ length: 201 }, (_, i) => ({ name: `n${i}`, later: i > 3 }));
+  const cluster = new Nodes({ ...ONE, nodes });
+  cluster.act({ do: 'restart', target: 'n200' });
+  cluster.place(nginx, 'web', 'n200');
+  cluster.untilTrue(() => isReady(cluster.pod()));
+  cluster.act({ do: 'crash', target: 'n200', signal: 'KILL' });
+  cluster.for(0.5);
+  const statuses = ['n2', 'n200'].map(
+    (name) => cluster.stateOf<KubeletState>(`kubelet/${name}`).status,
+  );
+  expect(statuses).toEqual(['running', 'stopped']);
+  expect(cluster.stateOf<MemberState>('etcd/e1').delayed).toEqual([]);
 });

@@ -127,7 +127,8 @@ export function seat(turn: ServerTurn, from: InFlight): Verdict {
     return { event: 'ANSWERED', flight, reply: turnAway(turn, flow, 'concurrency-limit') };
   const waiting = waitingAt(turn, level.name);
   const hand = handOf(flow, level.queuing);
-  const lengths = hand.map((queue) => waiting.filter((one) => one.flow?.queue === queue).length);
+  const queues = waiting.map((one) => one.flow?.queue);
+  const lengths = hand.map((queue) => queues.filter((one) => one === queue).length);
   const shortest = Math.min(...lengths);
   if (shortest >= level.queuing.queueLengthLimit)
     return { event: 'ANSWERED', flight, reply: turnAway(turn, flow, 'queue-full') };
@@ -203,10 +204,10 @@ function covers(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) {
 function hasRoom({ state: { inFlight } }: ServerTurn, { name, seats }: Level): boolean {
   // Whoever asks is in flight too.
   if (seats === null || inFlight.length <= seats) return true;
-  return (
-    inFlight.filter(({ flow, stage }) => flow?.level === name && stage !== 'fairness').length <
-    seats
-  );
+  let free = seats;
+  for (const { flow, stage } of inFlight)
+    if (stage !== 'fairness' && flow?.level === name && --free === 0) return false;
+  return true;
 }
 
 function waitingAt({ state }: ServerTurn, level: string): InFlight[] {
@@ -238,10 +239,10 @@ export function handOf(
 export function nextSeated(turn: ServerTurn): InFlight | null {
   const { fairness, inFlight } = turn.state;
   if (!fairness.isQueuing) return null;
-  const names = new Set(
-    inFlight.filter(({ stage }) => stage === 'fairness').map(({ flow }) => flow?.level ?? ''),
-  );
-  if (names.size === 0) setFairness(turn, { isQueuing: false });
+  const names: string[] = [];
+  for (const { stage, flow } of inFlight)
+    if (stage === 'fairness' && !names.includes(flow?.level ?? '')) names.push(flow?.level ?? '');
+  if (names.length === 0) setFairness(turn, { isQueuing: false });
   for (const name of names) {
     // A level that has been deleted holds nobody back.
     const level = fairness.levels.find((one) => one.name === name);

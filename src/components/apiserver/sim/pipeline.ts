@@ -306,10 +306,10 @@ function written(turn: ServerTurn, flight: InFlight, { succeeded, responses, rev
 /** The cache has gone on: whoever waited for that is answered. */
 export function resumeReaders(turn: ServerTurn): void {
   const { inFlight, etcd } = turn.state;
-  for (const flight of inFlight) {
-    const asks = etcd.calls.some((call) => call.for === flight.request.id);
-    if (flight.stage === 'reading' && !asks) advance(turn, flight);
-  }
+  const readers = inFlight.filter(({ stage }) => stage === 'reading');
+  if (readers.length === 0) return;
+  const asking = new Set(etcd.calls.map((call) => call.for));
+  for (const flight of readers) if (!asking.has(flight.request.id)) advance(turn, flight);
 }
 
 /** Nobody waits for ever. */

@@ -60,10 +60,11 @@ export function raftInput(turn: MemberTurn, input: RaftInput): Refusal | null {
 function delay({ member, event }: MemberTurn, before: RaftState['ready']): void {
   const { ready } = member.raft;
   if (ready === before) return;
+  // What it says to itself is never sent, and so would stay in the list for ever.
   const added = [
     ...ready.messages.slice(before.messages.length),
     ...ready.afterAppend.slice(before.afterAppend.length),
-  ];
+  ].filter(({ to }) => to !== member.config.name);
   member.delayed = [...member.delayed, ...added.map((message) => ({ message, event }))];
 }
 
