@@ -1,7 +1,7 @@
 import { assert } from '../../../kernel/assert';
 import { drawFraction } from '../../../kernel/draw';
 import { SortedMap } from '../../../kernel/sortedMap';
-import type { Body, Component, EventId } from '../../../kernel/types';
+import type { Body, EventId } from '../../../kernel/types';
 import { type Answer, closeConnection, reconnected } from '../../../kube/client/apiClient';
 import { type Change, follow, listen } from '../../../kube/client/informer';
 import {
@@ -14,7 +14,6 @@ import {
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
-import { changed, type FlagChanges } from '../../apiserver/commandLine';
 import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
@@ -25,19 +24,23 @@ import { endpointSliceController } from './endpoints/slices';
 import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector, tendMonitors } from './garbagecollector';
+import { jobController } from './job';
 import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
 import { type Cache, RESOURCES, withChange } from './owning';
 import { volumeBinder } from './persistentvolume';
+import { autoscalerController } from './podautoscaler';
 import { podGarbageCollector } from './podgc';
 import { claimProtection, volumeProtection } from './protection';
-import { replicaSetController } from './replicaset';
+import { replicaSetController, replicationController } from './replicaset';
 import { resourceQuotaController } from './resourcequota';
+import { statefulSetController } from './statefulset';
 import {
   amountOf,
   begin,
   type Controller,
   type ControllerBody,
+  cachesIn,
   type Desk,
   enqueue,
   hearSync,
@@ -49,12 +52,17 @@ import {
   stateOf,
 } from './syncing';
 import { taintEvictionController } from './tainteviction';
+import { ttlAfterFinishedController } from './ttlafterfinished';
 
 /** All that run. A new one is a file or a folder beside this one, and a line here. */
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
+  replicationController,
+  statefulSetController,
   daemonSetController,
+  jobController,
+  ttlAfterFinishedController,
   nodeLifecycleController,
   taintEvictionController,
   garbageCollector,
@@ -64,6 +72,7 @@ export const CONTROLLERS: readonly Controller[] = [
   rootCaPublisher,
   roleAggregation,
   disruptionController,
+  autoscalerController,
   endpointsController,
   endpointSliceController,
   resourceQuotaController,
@@ -85,17 +94,7 @@ const MOST_WORKERS = 500;
 type ManagerTurn = Turn<ControllersState>;
 
 /** kube-controller-manager: its controllers make what there is into what is wanted. */
-export const controllersProcess: Component<ControllersState> = {
-  react(state, event) {
-    if (event.body.type !== 'FLAGS') return living.react(state, event);
-    const line = changed(state.line, (event.body as Body & { readonly set: FlagChanges }).set);
-    // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
-    const replaced = { ...state, line, failure: null, status: 'running' } as const;
-    return living.react(replaced, { ...event, body: { type: 'EXIT' } });
-  },
-};
-
-const living = processOf<ControllersState>({
+export const controllersProcess = processOf<ControllersState>({
   fresh: (state) => ({
     ...state,
     connection: reconnected(state.connection),
@@ -264,8 +263,7 @@ class OwnDesk implements Desk {
     return this.turn.state.flags;
   }
   get caches() {
-    const { connection, controlled } = this.turn.state;
-    return { informers: connection.informers, controlled };
+    return cachesIn(this.turn);
   }
   get memory() {
     return stateOf(this.turn, this.name).memory;

@@ -7,12 +7,21 @@ import { note, processOf } from '../../../kube/daemon';
 import { unitsOf } from '../../../kube/quantity';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
-import type { AfflictBody, FillBody, KillContainerBody, KubeletState, PodWorker } from '../types';
+import type {
+  AfflictBody,
+  FillBody,
+  KillContainerBody,
+  KubeletState,
+  Load,
+  PodWorker,
+  StaticPod,
+} from '../types';
 import { hearFetched } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
 import { afflicting, booted, killing } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, runtimeOf, say, setMachine, setRuntime, workerOf } from './kubeletTurn';
+import { hearMirror, isMirror, tendMirror } from './mirrorPod';
 import { refusalOf } from './nodeAdmission';
 import { hearNode, NEW_NODE, startNode, tendNode, tickNode } from './nodeStatus';
 import { answerCall, beginAsking, hearAsking } from './podTalk';
@@ -35,6 +44,7 @@ import {
 } from './pressure';
 import { askProbe, tendProbes } from './prober';
 import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
+import { answerScrape, watchLoads, withLoad } from './usage';
 
 /**
  * A kubelet: it watches for pods that are bound to its node, and runs them. Its memory ends with it; its machine goes
@@ -42,8 +52,16 @@ import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './status
  */
 export const kubeletProcess: Component<KubeletState> = {
   react: (state, event) =>
-    event.body.type === 'PodCall' ? [state, answerCall(state, event)] : living.react(state, event),
+    event.body.type === 'PodCall'
+      ? [state, answerCall(state, event)]
+      : living.react(withOutside(state, event.body), event),
 };
+
+/** Files and loads change whether or not the process runs. */
+function withOutside(state: KubeletState, body: { readonly type: string }): KubeletState {
+  if (body.type === 'LOAD') return withLoad(state, body as Load);
+  return body.type === 'StaticPod' ? { ...state, staticPod: body as StaticPod } : state;
+}
 
 const living = processOf<KubeletState>({
   fresh: (state) => ({
@@ -66,6 +84,7 @@ const living = processOf<KubeletState>({
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
     follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
     startNode(turn);
+    watchLoads(turn);
     for (const uid of machine.pods.keys()) beginAsking(turn, uid);
   },
   hear,
@@ -83,6 +102,9 @@ function hear(turn: KubeletTurn): void {
   else if (body.type === 'PROBE') {
     if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(turn);
+  else if (body.type === 'LOAD') watchLoads(turn);
+  else if (body.type === 'Scrape') answerScrape(turn);
+  else if (body.type === 'StaticPod' || body.type === 'MIRROR') tendMirror(turn);
   else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
   else if (body.type === 'POD_DEADLINE') syncPod(turn, (body as unknown as { uid: string }).uid);
   else if (body.type === 'AFFLICT') afflict(turn, body as AfflictBody);
@@ -97,11 +119,17 @@ function hearApi(turn: KubeletTurn): void {
   const news = listen(turn);
   if (news === null) return;
   for (const answer of news.answers)
-    if (!hearStatus(turn, answer) && !hearNode(turn, answer) && !hearFetched(turn, answer))
+    if (
+      !hearStatus(turn, answer) &&
+      !hearNode(turn, answer) &&
+      !hearFetched(turn, answer) &&
+      !hearMirror(turn, answer)
+    )
       hearRecorder(turn, answer);
   const pods = news.changes.filter(({ informer }) => informer === 'pods') as Change<Pod>[];
   if (news.changes.some(({ informer }) => informer === 'nodes')) tendNode(turn);
   for (const change of pods.sort(byAge)) hearPod(turn, change);
+  if (!hadPods || news.changes.length > 0) tendMirror(turn);
   if (!hadPods && hasSynced(turn, 'pods')) {
     removeOrphans(turn);
     tendPressure(turn);
@@ -125,9 +153,9 @@ function byAge({ object: a }: Change<Pod>, { object: b }: Change<Pod>): number {
 
 function hearPod(turn: KubeletTurn, { type, object, before }: Change<Pod>): void {
   const { uid } = object.metadata;
-  if (before !== null && (type === 'deleted' || before.metadata.uid !== uid))
+  if (before !== null && !isMirror(before) && (type === 'deleted' || before.metadata.uid !== uid))
     forgetPod(turn, before.metadata.uid);
-  if (type === 'deleted') return;
+  if (type === 'deleted' || isMirror(object)) return;
   const worker = workerOf(turn, uid);
   if (worker === null) {
     takePod(turn, object);

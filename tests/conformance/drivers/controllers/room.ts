@@ -31,7 +31,9 @@ const BEAT = 10;
 const CACHES: Readonly<Record<string, string>> = {
   'daemonset-controller': 'daemonsets',
   'deployment-controller': 'deployments',
+  'job-controller': 'jobs',
   'replicaset-controller': 'replicasets',
+  'statefulset-controller': 'statefulsets',
 };
 const NOBODYS = new Set(['Event', 'Lease', 'ControllerRevision']);
 
