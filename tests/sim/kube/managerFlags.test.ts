@@ -5,6 +5,7 @@ import {
   isSwitchedOn,
   type ManagerFlags,
 } from '../../../src/components/controllers/managerFlags';
+import { backOffIn } from '../../../src/components/controllers/sim/job/rules';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
 import { isReady } from '../../../src/components/controllers/sim/pods';
 import { compareForDeletion } from '../../../src/components/controllers/sim/replicaset';
@@ -261,6 +262,16 @@ it.each([
   expect(
     ['0', '9'].map((cost) => compareForDeletion(born(1, '0'), born(2, cost), clock).order),
   ).toEqual(orders);
+});
+
+it.each([
+  [25, 0, 10, 360],
+  [26, 10, 20, 360],
+  [27, 10, 20, 600],
+])('1.%i: a Job waits %i, %i and at most %i s', (minor, ...seconds) => {
+  expect(
+    [1, 2, 9].map((failures) => backOffIn({ ...RELEASE, minor }, { failures, last: 0 }, 0) / 1e6),
+  ).toEqual(seconds);
 });
 
 it('words the scaling of a ReplicaSet as 1.30 did', () => {

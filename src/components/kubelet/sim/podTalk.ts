@@ -4,7 +4,6 @@ import { cached, follow } from '../../../kube/client/informer';
 import { note, wake } from '../../../kube/daemon';
 import type { PodCall } from '../../../kube/endpoints';
 import type { Pod } from '../../../kube/types';
-import { isTrue } from '../../apiserver/objects';
 import type { Asking, KubeletState, PodMessage, RuntimePod } from '../types';
 import { isRunning } from './containerd';
 import { type KubeletTurn, runtimeOf, setRuntime } from './kubeletTurn';
@@ -44,7 +43,7 @@ export function readyPeers(state: KubeletState, namespace: string, label: string
   return cached<Pod>(state, cacheName(namespace, label)).filter(
     ({ metadata, spec, status }) =>
       metadata.deletionTimestamp === undefined &&
-      isTrue(status?.conditions, 'Ready') &&
+      status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') &&
       state.neighbours.includes(spec.nodeName ?? ''),
   );
 }

@@ -32,7 +32,7 @@ import {
 import { ask, controller, type Desk, fail, type Job, type Sync, together } from '../syncing';
 import {
   awaitsEnds,
-  backOffLeft,
+  backOffIn,
   failuresWith,
   indexedTemplate,
   indexesOf,
@@ -274,7 +274,8 @@ function* create(work: Work, tally: Tally, missing: number): Sync<Deeds> {
     : lowestFree(missing, missing);
   if (places.length === 0) return {};
   const waits = places.map((index) =>
-    backOffLeft(
+    backOffIn(
+      work.release,
       spec.backoffLimitPerIndex === undefined ? tally.streak : failuresWith(spec, kept.get(index)),
       work.epoch + work.now,
     ),

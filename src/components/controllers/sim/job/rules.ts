@@ -1,6 +1,7 @@
 import type { Micros } from '../../../../kernel/types';
 import { keyOf } from '../../../../kube/api';
 import type { BatchJob, FailureRule, JobSpec } from '../../../../kube/jobs';
+import { isSince, type Release } from '../../../../kube/release';
 import { parseTime } from '../../../../kube/time';
 import type { Container, Pod, PodTemplate } from '../../../../kube/types';
 import { isReady, readySince } from '../pods';
@@ -102,6 +103,13 @@ export function backOffLeft(
   most = 600 * SECOND,
 ): Micros {
   return failures === 0 ? 0 : Math.max(0, last + Math.min(base * 2 ** (failures - 1), most) - now);
+}
+
+/** Before 1.26 the first replacement came at once; before 1.27 none waited more than 6 minutes. */
+export function backOffIn(release: Release, streak: Streak, now: Micros): Micros {
+  if (isSince(release, 27)) return backOffLeft(streak, now);
+  const failures = isSince(release, 26) ? streak.failures : Math.max(0, streak.failures - 1);
+  return backOffLeft({ ...streak, failures }, now, 10 * SECOND, 360 * SECOND);
 }
 
 /** The best that a pod tells of when it ended (getFinishedTime). */
