@@ -51,6 +51,8 @@ export function flightOfApi(body: Body): FlightWords | null {
       const { name, isRefused: reject = false } = body as PodCall;
       return { ...words(body, `${name}: ${reject ? 'connection refused' : 'reached'}`), reject };
     }
+    case 'StaticPod':
+      return words(body, 'state of a static pod');
     case 'Scrape':
       return words(body, 'GET /metrics/resource');
     case 'Scraped':
