@@ -11,7 +11,7 @@ export function Troubles({ node, pod }: { node: string; pod?: string }) {
   const obstacle = useOrreryState(obstacleToActing);
   const kubelet = useOrreryState(({ instant }) => instant.objects.get(`kubelet/${node}`));
   if (kubelet?.kind !== 'kubelet' || kubelet.status !== 'running') return null;
-  const own = kubelet.pods.find(({ id, worker }) => id === pod && worker !== 'terminated');
+  const own = kubelet.pods.find(({ id, worker }) => id === pod && !worker?.startsWith('terminat'));
   if (pod !== undefined && own === undefined) return null;
   const [, namespace = '', name = ''] = pod?.split('/') ?? [];
   const button = (key: string, label: string, action: Action) => (
