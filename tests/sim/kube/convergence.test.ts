@@ -281,6 +281,12 @@ function count(seed: number, faults: readonly Fault[]): void {
     do: 'apply',
     objects: [batchJob('j', '', spec, { containers: [{ name: 'c', image: 'work' }] })],
   });
+  // Chance seldom hits the milliseconds in which a pod has gone and is not counted yet: every other run aims at them.
+  if (seed % 2 === 0) {
+    until(() => cluster.stored<Pod>('/registry/pods/').filter(hasEnded).length < ends.size, 30);
+    const managers = MACHINES.filter((name) => name.startsWith('controller'));
+    suffer(managers.map((target) => ({ kind: 'crash', target, after: 0, lasts: 100 })));
+  }
   suffer(faults);
   until(() => job !== undefined && endOf(job) !== null, 1_500);
   // After a lost answer there may be a pod too many. Whether it counts depends on whether its dismissal got through.
@@ -303,7 +309,7 @@ it(
   () => {
     const faults = fc.array(fault, { minLength: 4, maxLength: 10 });
     fc.assert(fc.property(fc.nat(1_000), faults, count), {
-      numRuns: process.env.ORRERY_FULL === '1' ? 60 : 2,
+      numRuns: process.env.ORRERY_FULL === '1' ? 60 : 1,
     });
   },
   PATIENCE,
