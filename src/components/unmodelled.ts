@@ -55,10 +55,6 @@ const IDLE = {
       'a real one makes pods, as a ReplicaSet does here',
       '실제로는 여기의 ReplicaSet처럼 파드를 만들어요',
     ],
-    Job: [
-      'a real one runs pods until enough have succeeded',
-      '실제로는 필요한 만큼 성공할 때까지 파드를 실행해요',
-    ],
     CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
     HorizontalPodAutoscaler: [
       'a real one changes the number of replicas with the load',
@@ -313,17 +309,6 @@ const GAPS: readonly Gap[] = [
       `없는 이미지라면 :broken 태그를 쓰거나 시나리오에 cluster.images: {"${image}": {missing: true}}를 적으세요(있다면 false)`,
     ],
   },
-  {
-    at: /^Pod\.spec\.activeDeadlineSeconds$/,
-    en: (seconds) => [
-      'activeDeadlineSeconds is not modelled yet, so the pod runs on',
-      `a real kubelet ends it after ${seconds} s`,
-    ],
-    ko: (seconds) => [
-      'activeDeadlineSeconds는 아직 모델에 없어서 파드가 계속 돌아요',
-      `실제 kubelet은 ${seconds}초 뒤에 끝내요`,
-    ],
-  },
 ];
 
 /** The images of everybody's examples, with a tag that looks like one of theirs: a warning would be noise. */
@@ -380,7 +365,7 @@ export function unmodelledOf(
     [...leavesOf(object, [])].flatMap(([path, value]) => {
       const field = [object.kind, ...path]
         .join('.')
-        .replace(/^(Deployment|ReplicaSet|DaemonSet)\.spec\.template\b/, 'Pod');
+        .replace(/^(Job|Deployment|ReplicaSet|DaemonSet)\.spec\.template\b/, 'Pod');
       const list = path.findIndex((key) => key === 'containers' || key === 'initContainers');
       const holder = valueAt(
         object,
