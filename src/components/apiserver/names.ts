@@ -19,6 +19,8 @@ export const apiserverNames: Names = {
     'listFailed',
     'PodCall',
     'PodReply',
+    'Scrape',
+    'Scraped',
     'StaticPod',
     'relist',
     'replied',

@@ -1,5 +1,6 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf, pathOf } from '../../../kube/api';
+import type { Autoscaler } from '../../../kube/autoscalers';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
@@ -21,7 +22,9 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  ReplicationController,
   Service,
+  StatefulSet,
 } from '../../../kube/types';
 import type { Caches, Controlled } from '../types';
 import { ask, fail, type Job, type Sync } from './syncing';
@@ -32,6 +35,9 @@ import { ask, fail, type Job, type Sync } from './syncing';
 interface Kinds {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
+  readonly replicationcontrollers: ReplicationController;
+  readonly statefulsets: StatefulSet;
+  readonly horizontalpodautoscalers: Autoscaler;
   readonly deployments: Deployment;
   readonly daemonsets: DaemonSet;
   readonly controllerrevisions: ControllerRevision;
@@ -57,6 +63,9 @@ export type Cache = keyof Kinds;
 export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
+  replicationcontrollers: { apiVersion: 'v1', resource: 'replicationcontrollers' },
+  statefulsets: { apiVersion: 'apps/v1', resource: 'statefulsets' },
+  horizontalpodautoscalers: { apiVersion: 'autoscaling/v2', resource: 'horizontalpodautoscalers' },
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
   daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
   controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
@@ -184,6 +193,7 @@ export function* claim<O extends KubeObject>(
   ownerCache: Cache,
   candidates: readonly O[],
   finalizers?: readonly string[],
+  isMember: (object: O) => boolean = () => true,
 ): Sync<O[]> {
   const claimed: O[] = [];
   const errors: string[] = [];
@@ -191,7 +201,7 @@ export function* claim<O extends KubeObject>(
   let mayAdopt: string | null = null;
   for (const object of candidates) {
     const controller = controllerOf(object);
-    const isChosen = selects(owner.spec.selector, object.metadata.labels);
+    const isChosen = selects(owner.spec.selector, object.metadata.labels) && isMember(object);
     if (controller !== null && controller.uid !== owner.metadata.uid) continue;
     if (controller !== null && isChosen) {
       claimed.push(object);

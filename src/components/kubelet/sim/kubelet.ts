@@ -12,6 +12,7 @@ import type {
   FillBody,
   KillContainerBody,
   KubeletState,
+  Load,
   PodWorker,
   StaticPod,
 } from '../types';
@@ -43,6 +44,7 @@ import {
 } from './pressure';
 import { askProbe, tendProbes } from './prober';
 import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
+import { answerScrape, watchLoads, withLoad } from './usage';
 
 /**
  * A kubelet: it watches for pods that are bound to its node, and runs them. Its memory ends with it; its machine goes
@@ -52,11 +54,12 @@ export const kubeletProcess: Component<KubeletState> = {
   react: (state, event) =>
     event.body.type === 'PodCall'
       ? [state, answerCall(state, event)]
-      : living.react(withFiles(state, event.body), event),
+      : living.react(withOutside(state, event.body), event),
 };
 
-/** They change whether or not the process runs. */
-function withFiles(state: KubeletState, body: { readonly type: string }): KubeletState {
+/** Files and loads change whether or not the process runs. */
+function withOutside(state: KubeletState, body: { readonly type: string }): KubeletState {
+  if (body.type === 'LOAD') return withLoad(state, body as Load);
   return body.type === 'StaticPod' ? { ...state, staticPod: body as StaticPod } : state;
 }
 
@@ -81,6 +84,7 @@ const living = processOf<KubeletState>({
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
     follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
     startNode(turn);
+    watchLoads(turn);
     for (const uid of machine.pods.keys()) beginAsking(turn, uid);
   },
   hear,
@@ -98,6 +102,8 @@ function hear(turn: KubeletTurn): void {
   else if (body.type === 'PROBE') {
     if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(turn);
+  else if (body.type === 'LOAD') watchLoads(turn);
+  else if (body.type === 'Scrape') answerScrape(turn);
   else if (body.type === 'StaticPod' || body.type === 'MIRROR') tendMirror(turn);
   else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
   else if (body.type === 'POD_DEADLINE') syncPod(turn, (body as unknown as { uid: string }).uid);
