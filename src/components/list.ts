@@ -11,6 +11,7 @@ import type { ClientView } from './client/types';
 import { clientVerbs } from './client/verbs';
 import type { Answers, Found, Moment, Names, Parts, Seen, SimPart } from './contract';
 import type { OwnersView } from './controllers/inquiries';
+import type { JobsView } from './controllers/jobScenery';
 import { controllersNames } from './controllers/names';
 import { controllersSeen } from './controllers/observe';
 import type { ControllersView } from './controllers/types';
@@ -293,6 +294,7 @@ export type ViewObject =
   | SchedulerView
   | PlacementView
   | ControllersView
+  | JobsView
   | OwnersView
   | CopiesView
   | KubeletView

@@ -1,7 +1,14 @@
 import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
-import { owners, ownersPicture, replicas, rollout } from './controllers/page/panels';
+import {
+  jobs,
+  jobsPicture,
+  owners,
+  ownersPicture,
+  replicas,
+  rollout,
+} from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
@@ -25,6 +32,7 @@ export const PANELS = [
   pipeline,
   stations,
   ownersPicture,
+  jobsPicture,
   copiesPicture,
 ] as const;
 
@@ -40,6 +48,7 @@ export const FIGURES = [
   rollout,
   placement,
   owners,
+  jobs,
   copies,
   gate,
 ] as const;

@@ -46,9 +46,7 @@ const IDLE = {
       '그 오브젝트에 따라 움직이는 오퍼레이터는 없어요',
     ],
   },
-  withoutController: {
-    CronJob: ['a real one makes Jobs by its schedule', '실제로는 일정에 따라 Job을 만들어요'],
-  },
+  withoutController: {},
 } as const;
 export type Idleness = keyof typeof IDLE;
 
@@ -376,6 +374,7 @@ export function unmodelledOf(
     [...leavesOf(object, [])].flatMap(([path, value]) => {
       const field = [object.kind, ...path]
         .join('.')
+        .replace(/^CronJob\.spec\.jobTemplate\b/, 'Job')
         .replace(
           /^(Job|Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)\.spec\.template\b/,
           'Pod',

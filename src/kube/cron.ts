@@ -1,3 +1,5 @@
+import ZONES from './timeZones.json' with { type: 'json' };
+
 /**
  * Schedules of CronJobs, read and refused as robfig/cron v3 does it (parser.go, ParseStandard): the API server passes
  * its words on.
@@ -106,4 +108,12 @@ function interval(text: string): Schedule | string {
     seconds += Number(amount) * size;
   }
   return { everySeconds: text.startsWith('-') ? 1 : Math.max(1, Math.floor(seconds)) };
+}
+
+/**
+ * Browsers know different zones, so ours come from a table (tzdata 2025b, by scripts/timeZones.mjs), as POSIX writes
+ * them: `-1,M3.5.0,M10.5.0/3` is an hour east, with summer from March's last Sunday to October's at 3 o'clock.
+ */
+export function ruleOfZone(name: string): string | undefined {
+  return Object.entries(ZONES).find(([, names]) => names.split(' ').includes(name))?.[0];
 }

@@ -1,4 +1,4 @@
-import type { Condition, KubeObject, LabelSelector, PodTemplate } from './types';
+import type { Condition, KubeObject, LabelSelector, ObjectReference, PodTemplate } from './types';
 
 /** A Job of batch/v1. */
 export interface BatchJob extends KubeObject {
@@ -66,4 +66,25 @@ export function holding({ status }: BatchJob, ...types: readonly string[]): Cond
 /** How it has ended; null = not yet. */
 export function endOf(job: BatchJob): Condition | null {
   return holding(job, 'Complete', 'Failed');
+}
+
+export interface CronJob extends KubeObject {
+  readonly spec: {
+    readonly schedule: string;
+    readonly timeZone?: string;
+    readonly suspend?: boolean;
+    readonly concurrencyPolicy: string;
+    readonly startingDeadlineSeconds?: number;
+    readonly successfulJobsHistoryLimit?: number;
+    readonly failedJobsHistoryLimit?: number;
+    readonly jobTemplate: {
+      readonly metadata?: Pick<KubeObject['metadata'], 'labels' | 'annotations'>;
+      readonly spec: JobSpec;
+    };
+  };
+  readonly status: {
+    readonly active?: readonly ObjectReference[];
+    readonly lastScheduleTime?: string;
+    readonly lastSuccessfulTime?: string;
+  };
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
+import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import { fetchAnswers } from '../../src/components/list';
@@ -11,7 +12,7 @@ import { marksOf, NARROW, WIDE } from '../../src/ui/Sheets';
 import { partsFor } from '../support/parts';
 import { SEEDS, SHIPPED, told } from './shipped';
 
-/** Lessons on the figures `owners` and `copies`: their pictures say what their words do, after the task as well. */
+/** Lessons on the figures `owners`, `copies` and `jobs`: their pictures say what their words do, after the task as well. */
 
 const components = await fetchAnswers();
 const lesson = (id: string) =>
@@ -19,7 +20,8 @@ const lesson = (id: string) =>
 
 /** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
 function pictureAt(history: History, at: number, layers?: readonly string[]): string {
-  const { sheets } = history.input.scenario.figure === 'owners' ? owners : copies;
+  const { sheets } =
+    [owners, jobs].find((one) => one.sheets.name === history.input.scenario.figure) ?? copies;
   const step = history.stepAt(at + 1);
   const moment = { history, at, step, world: history.worldAt(step) };
   const instant = { at, objects: new Map(sceneryOf(history, sheets.name, components)(moment)) };
@@ -81,6 +83,7 @@ test('zero-of-three waits for the next try when the quota has gone', () => {
 });
 
 test.each([
+  ['jobs', /latest of 4 startingDeadlineSeconds: 200 no warning$/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
 ])('%s tells the result of its task only when the picture has it', (id, result) => {
@@ -90,4 +93,12 @@ test.each([
   expect(ruleAt(input, (at ?? 0) + after - 1)).toBeNull();
   expect(ruleAt(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
   expect(taskOf(id)(after / 1e6)).toMatch(result);
+});
+
+test('jobs shows doubled waits, and one Job for the night only after the guess', () => {
+  const [, , , complete, , asked, answered, warned] = picturesOf('jobs', 42);
+  expect(complete).toMatch(/10 s ✕ 20 s ✕ 40 s ✕ ✓ 3 failed backoffLimit: 6 Complete$/);
+  expect(asked).toMatch(/840 missed$/);
+  expect(answered).toMatch(/840 missed one Job, for 08:00: the latest of 840$/);
+  expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
 });

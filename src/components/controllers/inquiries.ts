@@ -4,6 +4,7 @@ import { storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { short } from '../explanation';
+import { jobsAt } from './jobScenery';
 import { type Chain, chainOf, makesPods, type Owner } from './ownerChain';
 import { controllerOf } from './sim/owning';
 import type { ControllersState } from './types';
@@ -20,8 +21,8 @@ export const answers = {
   kinds: ['controllers'],
   questions: {},
   scenery(moment, { figure }) {
-    const view = figure === 'owners' ? ownersAt(moment) : null;
-    return view === null ? [] : [['owners', view] as const];
+    const view = figure === 'owners' ? ownersAt(moment) : figure === 'jobs' ? jobsAt(moment) : null;
+    return view === null ? [] : [[figure, view] as const];
   },
 } satisfies Answers;
 

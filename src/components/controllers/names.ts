@@ -38,6 +38,7 @@ export const controllersNames: Names = {
     'daemonsDismissed',
     'adopted',
     'collected',
+    'cronStarted',
     'hashCollision',
   ],
   lanes: { controllers: { en: 'ctrl', ko: 'ctrl' } },

@@ -1,9 +1,9 @@
 import { canonicalJson, isSameJson } from '../../../kernel/json';
-import { readSchedule } from '../../../kube/cron';
-import type { FailureRule, BatchJob as Job, JobSpec } from '../../../kube/jobs';
+import { readSchedule, ruleOfZone } from '../../../kube/cron';
+import type { CronJob, FailureRule, BatchJob as Job, JobSpec } from '../../../kube/jobs';
 import { selects } from '../../../kube/labelSelectors';
 import { ageOf, sinceStart } from '../../../kube/time';
-import type { KubeObject, PodTemplate } from '../../../kube/types';
+import type { PodTemplate } from '../../../kube/types';
 import {
   atLeastZero,
   type Causes,
@@ -389,20 +389,6 @@ function struct(value: unknown, name: string, within = ''): unknown {
   );
 }
 
-interface CronJob extends KubeObject {
-  readonly spec: {
-    readonly schedule: string;
-    readonly timeZone?: string;
-    readonly suspend: boolean;
-    readonly concurrencyPolicy: string;
-    readonly startingDeadlineSeconds?: number;
-    readonly successfulJobsHistoryLimit: number;
-    readonly failedJobsHistoryLimit: number;
-    readonly jobTemplate: { readonly spec: JobSpec };
-  };
-  readonly status: { readonly active?: readonly object[]; readonly lastScheduleTime?: string };
-}
-
 const JOB = 'spec.jobTemplate.spec';
 /** Its jobs' names are 11 characters longer, and have to fit a label. */
 const NAME_MOST = 52;
@@ -493,13 +479,9 @@ function scheduleCauses(schedule: string): Causes {
   ];
 }
 
-/** By their form: browsers know different lists of zones, and a run must not depend on that. */
-const ZONE =
-  /^((Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Etc|Europe|Indian|Mexico|Pacific|US)(\/[A-Z][-+\w]{0,13}){1,2}|UTC|UCT|GMT([-+]?0)?|[CEMW]ET|[EHM]ST|EST5EDT|CST6CDT|MST7MDT|PST8PDT|GB(-Eire)?|NZ(-CHAT)?|PRC|RO[CK]|W-SU|Cuba|Egypt|Eire|Greenwich|Hongkong|Iceland|Iran|Israel|Jamaica|Japan|Kwajalein|Libya|Navajo|Poland|Portugal|Singapore|Turkey|Universal|Zulu)$/;
-
 function timeZone(name: string): string[] {
   if (name === '') return ['timeZone must be nil or non-empty string'];
   if (name === 'Local')
     return ['timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'];
-  return ZONE.test(name) ? [] : [`unknown time zone ${name}`];
+  return ruleOfZone(name) !== undefined ? [] : [`unknown time zone ${name}`];
 }

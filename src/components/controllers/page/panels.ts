@@ -37,3 +37,19 @@ export const ownersPicture = panel({
   offered: ({ kube }) => kube !== null,
   load: async () => ({ default: (await import('./OwnersFigure')).OwnersPanel }),
 });
+
+/** A Job's tries on a time line, or the minutes of a CronJob. */
+export const jobs = figure({
+  name: 'jobs',
+  layers: ['deployment', 'tries', 'limit', 'schedule', 'minutes', 'warning'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./JobsFigure'),
+});
+
+export const jobsPicture = panel({
+  ...ownersPicture,
+  name: 'jobs',
+  figure: 'jobs',
+  load: async () => ({ default: (await import('./JobsFigure')).JobsPanel }),
+});

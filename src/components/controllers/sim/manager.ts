@@ -17,6 +17,7 @@ import { failToStart, note, processOf, type Turn, wake } from '../../../kube/dae
 import { flagsOf, isSwitchedOn, leaseTimesOf } from '../flags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
+import { cronJobController } from './cronjob';
 import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
@@ -62,6 +63,7 @@ export const CONTROLLERS: readonly Controller[] = [
   statefulSetController,
   daemonSetController,
   jobController,
+  cronJobController,
   ttlAfterFinishedController,
   nodeLifecycleController,
   taintEvictionController,

@@ -4,7 +4,7 @@ import type { Autoscaler } from '../../../kube/autoscalers';
 import type { Answer, Ask, Wanted } from '../../../kube/client/apiClient';
 import type { Change } from '../../../kube/client/informer';
 import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
-import type { BatchJob } from '../../../kube/jobs';
+import type { BatchJob, CronJob } from '../../../kube/jobs';
 import { selects } from '../../../kube/labelSelectors';
 import type { ResourceQuota } from '../../../kube/quotas';
 import { RBAC, type Role } from '../../../kube/rbac';
@@ -41,6 +41,7 @@ interface Kinds {
   readonly deployments: Deployment;
   readonly daemonsets: DaemonSet;
   readonly controllerrevisions: ControllerRevision;
+  readonly cronjobs: CronJob;
   readonly jobs: BatchJob;
   readonly nodes: Node;
   readonly services: Service;
@@ -69,6 +70,7 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   deployments: { apiVersion: 'apps/v1', resource: 'deployments' },
   daemonsets: { apiVersion: 'apps/v1', resource: 'daemonsets' },
   controllerrevisions: { apiVersion: 'apps/v1', resource: 'controllerrevisions' },
+  cronjobs: { apiVersion: 'batch/v1', resource: 'cronjobs' },
   jobs: { apiVersion: 'batch/v1', resource: 'jobs' },
   nodes: { apiVersion: 'v1', resource: 'nodes' },
   services: { apiVersion: 'v1', resource: 'services' },

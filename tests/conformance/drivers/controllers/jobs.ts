@@ -1,6 +1,14 @@
+import { beyondHistory, jobNameOf } from '../../../../src/components/controllers/sim/cronjob';
+import {
+  calendarOf,
+  secondsOf,
+  unmet,
+  zoned,
+} from '../../../../src/components/controllers/sim/cronjob/calendar';
 import * as job from '../../../../src/components/controllers/sim/job/rules';
 import { tallyOf } from '../../../../src/components/controllers/sim/job/tally';
 import { timeToLive } from '../../../../src/components/controllers/sim/ttlafterfinished';
+import type { CronJob } from '../../../../src/kube/jobs';
 
 type Indexed = readonly { readonly index: string; readonly phase: string }[];
 const podsOf = (pods: Indexed) =>
@@ -15,6 +23,32 @@ const podsOf = (pods: Indexed) =>
 const instants = (times: readonly string[]) => times.map((time) => Date.parse(time) * 1_000);
 
 export const JOB_FUNCTIONS = {
+  unmetScheduleTimes: (
+    given: CronJob['spec'] & CronJob['status'] & { created: string; now: string },
+  ) => {
+    const cron = { metadata: { creationTimestamp: given.created }, status: given } as never;
+    const next = calendarOf(given);
+    if (typeof next === 'string') return next;
+    const { latest, missed } = unmet(
+      cron,
+      next,
+      secondsOf(given.now),
+      given.startingDeadlineSeconds ?? undefined,
+    );
+    return { mostRecent: latest === null ? null : zoned(latest), missed };
+  },
+  jobName: (given: { name: string; scheduledTime: string }) =>
+    jobNameOf(given.name, secondsOf(given.scheduledTime)),
+  historyDeletions: (
+    given: CronJob['spec'] & { finishedSucceeded: number; finishedFailed: number },
+  ) => {
+    const ended = (count: number, type: string) =>
+      Array(count).fill({ status: { conditions: [{ type, status: 'True' }] } });
+    return beyondHistory(given, [
+      ...ended(given.finishedSucceeded, 'Complete'),
+      ...ended(given.finishedFailed, 'Failed'),
+    ]).length;
+  },
   remainingBackoffSeconds: (
     given: Record<'base' | 'max' | 'failuresSinceSuccess' | 'secondsSinceLastFailure', number>,
   ) =>

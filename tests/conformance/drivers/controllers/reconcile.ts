@@ -1,6 +1,7 @@
 import type { Memory } from '../../../../src/components/controllers/sim/nodelifecycle';
 import { isReady } from '../../../../src/components/controllers/sim/pods';
 import { canonicalJson } from '../../../../src/kernel/json';
+import type { CronJob } from '../../../../src/kube/jobs';
 import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure } from '../types';
@@ -35,6 +36,8 @@ interface Expected {
   readonly creates?: readonly Counted[];
   readonly deletes?: readonly string[] | Counted;
   readonly events?: readonly ExpectedEvent[];
+  readonly activeCount?: number;
+  readonly warnings?: number;
   readonly zoneStates?: Readonly<Record<string, string>>;
   readonly evictionsAllowed?: boolean;
   readonly patched?: readonly { readonly ref: string; readonly condition: object }[];
@@ -66,6 +69,7 @@ interface ExpectedEvent {
 
 /** Controllers by their names in the vectors, with those that have to run beside them while they settle. */
 export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
+  cronjob: ['cronjob-controller'],
   daemonset: ['daemonset-controller'],
   deployment: ['deployment-controller', 'replicaset-controller'],
   endpoints: ['endpoints-controller'],
@@ -164,6 +168,18 @@ const JUDGES: Readonly<Record<keyof Expected, Judge>> = {
       ? null
       : { message: `step ${at} of the order`, expected, actual: happened };
   },
+  activeCount: (room, count: number) =>
+    differ(
+      'active Jobs',
+      count,
+      room.objects<CronJob>('CronJob').flatMap(({ status }) => status.active ?? []).length,
+    ),
+  warnings: (room, count: number) =>
+    differ(
+      'warnings',
+      count,
+      room.objects<KubeEvent>('Event').filter(({ type }) => type === 'Warning').length,
+    ),
   zoneStates: (room, expected: object) => {
     const { zones } = room.memory as Memory;
     const states = Object.fromEntries(

@@ -1,3 +1,4 @@
+import { timestamp } from '../../../../src/kube/time';
 import type {
   Deployment,
   KubeEvent,
@@ -6,6 +7,7 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../../src/kube/types';
+import { KubeCluster } from '../../../support/kubeCluster';
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
 import { CONTROLLERS } from './reconcile';
@@ -96,6 +98,29 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
       return [...room.given.keys()].filter((ref) => room.object(ref) !== null).length;
     });
     return differ('objects before and after 5 s and 10 s', [3, 2, 2, 0], left);
+  },
+  cronjob: () => {
+    const pod = { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] };
+    const spec = { schedule: '* * * * *', jobTemplate: { spec: { template: { spec: pod } } } };
+    const cluster = new KubeCluster({
+      cluster: { nodes: 1, etcd: { members: 1 } },
+      objects: [{ apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: 'tick' }, spec }],
+      start: timestamp(0, (29_958_848 * 60 - 8) * 1e6),
+      ready: 18,
+    });
+    const events = cluster.stored<KubeEvent>('/registry/events/default/tick.');
+    return differ(
+      'the second of the first event, and all events',
+      [
+        '00Z',
+        'SuccessfulCreate: Created job tick-29958848',
+        'SawCompletedJob: Saw completed job: tick-29958848, condition: Complete',
+      ],
+      [
+        events[0]?.metadata.creationTimestamp.slice(-3),
+        ...events.map(({ reason, message }) => `${reason}: ${message}`),
+      ],
+    );
   },
   'node-silent': () => {
     const status = { conditions: [{ type: 'Ready', status: 'True' }] };

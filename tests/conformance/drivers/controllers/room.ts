@@ -29,6 +29,7 @@ const BEGIN = 12;
 const BEAT = 10;
 /** Controllers that have to be told again what there is when they settle, and the caches that know it. */
 const CACHES: Readonly<Record<string, string>> = {
+  'cronjob-controller': 'cronjobs',
   'daemonset-controller': 'daemonsets',
   'deployment-controller': 'deployments',
   'job-controller': 'jobs',

@@ -8,9 +8,7 @@ import { Conversation, type Said, type Step } from './conversation';
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
 /** Kinds that have no controller yet, by what one types for them. */
-const OTHER_KINDS: Readonly<Record<string, string>> = {
-  CronJob: 'cronjobs?|cj',
-};
+const OTHER_KINDS: Readonly<Record<string, string>> = {};
 
 /** Other parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
@@ -24,7 +22,7 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 const NO_KUBELET = /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/;
 
 /** Kinds whose pods are listed with all others, once there is one of them. */
-const MAKE_PODS: ReadonlySet<string> = new Set(['CronJob']);
+const MAKE_PODS: ReadonlySet<string> = new Set([]);
 const LISTS_PODS =
   /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events|controllerrevisions)\b/;
 
