@@ -79,7 +79,18 @@ export class Room {
       writeStored(this.cluster, taken, 'end');
       this.cluster.for(0.1);
     }
-    writeStored(this.cluster, whole);
+    // A case takes the namespaces of its objects for granted.
+    const there = [...this.cluster.stored('/registry/namespaces/'), ...whole].map(refOf);
+    const implied = [...new Set(whole.flatMap(({ metadata }) => metadata.namespace ?? []))]
+      .filter((name) => !there.includes(`Namespace ${name}`))
+      .map((name, i) =>
+        stored(
+          { apiVersion: 'v1', kind: 'Namespace', metadata: { name } } as KubeObject,
+          now,
+          whole.length + i,
+        ),
+      );
+    writeStored(this.cluster, [...implied, ...whole]);
     this.given = new Map(whole.map((object) => [refOf(object), object]));
     this.cluster.for(0.5);
     this.since = this.revision;

@@ -355,7 +355,8 @@ function documentOf(setup: readonly KubeObject[]): object {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
-    start: `${start.slice(0, 19)}Z`,
+    // At a full minute, or a CronJob would start at another step each time.
+    start: `${start.slice(0, 16)}:00Z`,
     cluster: {
       nodes: nodes.length > 0 ? nodes : 0,
       // The recorded control plane ran on one machine.
