@@ -94,7 +94,7 @@ lesson:
         ko: 잡의 파드는 일을 마치면 끝나야 해요.
         when: 20s
     noteRef: C3
-  - stop: { moment: second, plus: 1s }
+  - stop: { moment: second, plus: 7s }
     show: [tries]
     clauses:
       - en: The pod of `backup` fails.
@@ -102,9 +102,9 @@ lesson:
         when: { moment: failed }
       - en: The Job waits, then tries again with a new one.
         ko: 잡은 조금 기다렸다가 새 파드로 다시 해요.
-        when: { moment: second, plus: 1s }
+        when: { moment: second, plus: 7s }
     noteRef: C3
-  - stop: { moment: fourth, plus: 1s }
+  - stop: { moment: fourth, plus: 7s }
     through: [{ moment: twice }, { moment: thrice }]
     show: [tries, limit]
     facts:
@@ -115,7 +115,7 @@ lesson:
         when: { moment: third }
       - en: After {limit} retries the Job would give up.
         ko: "{limit}번 다시 해도 안 되면 포기해요."
-        when: { moment: fourth, plus: 1s }
+        when: { moment: fourth, plus: 7s }
     noteRef: C3
   - stop: { moment: complete }
     clauses:

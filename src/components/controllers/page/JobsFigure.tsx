@@ -1,4 +1,4 @@
-import { type Area, fitted, type Mark, printed, type Word, word } from '../../../ui/marks';
+import { type Area, fitted, type Mark, printed, type Word, widthOf, word } from '../../../ui/marks';
 import {
   NARROW,
   SheetFigure,
@@ -104,12 +104,12 @@ function tries(setting: Setting, job: Work): Mark[] {
   const pods = job.pods.slice(-7);
   const since = pods[0]?.from ?? job.since;
   const until = job.end === '' ? view.now : (pods.at(-1)?.to ?? since);
-  const span = Math.max(beside ? 10 : 110, until - since);
+  const span = Math.max(beside ? 14 : pods.length <= 2 ? 30 : 110, until - since);
   const left = isNarrow ? 4 : 220;
   const xOf = (time: number) =>
     left + (Math.max(0, time - since) / span) * (paper.width - left - 16);
   const floor = paper.height - 2 * small - 4;
-  const head = beside ? floor * 0.56 : 10;
+  const head = beside ? floor * 0.56 : small + 4;
   const under = isNarrow ? 30 : 0;
   const top = head + under + (isNarrow && !beside ? 44 : 0);
   const pitch = beside ? 86 : (floor - top) / Math.max(4, pods.length);
@@ -133,8 +133,24 @@ function tries(setting: Setting, job: Work): Mark[] {
       look,
       at,
       `${name}: ${state}`,
-      fitted([`${say.pod} ${sign}`, sign], [paper.type], at.width - 8, place),
+      fitted([`${say.pod} ${sign}`, sign], [paper.type], at.width - 14, place),
     );
+  }
+
+  /** What lies before a pod: no end, or a finishing line. */
+  function prospect(text: string, label: string, y: number, isEndless: boolean): Mark[] {
+    const x = xOf(view.now);
+    const way = area(x, y + height / 2, Math.max(0, paper.width - x) * (isEndless ? 0.99 : 0.7), 0);
+    const tips = [-1, 1].map((side) =>
+      area(x + way.width, way.y, isEndless ? -14 : 0, side * (isEndless ? 9 : height / 2)),
+    );
+    return [
+      line(`way ${y}`, way, 'waiting'),
+      ...tips.map((tip, i) => line(`tip ${y} ${i}`, tip, isEndless ? '' : 'kept')),
+      mark(`prospect ${y}`, 'plain', { ...way, y, height }, label, [
+        word(text, way.width / 2, height / 2 - small, paper.type, 'middle'),
+      ]),
+    ];
   }
 
   const stairs = pods.flatMap((pod, i) => {
@@ -182,6 +198,8 @@ function tries(setting: Setting, job: Work): Mark[] {
     ...(beside
       ? [
           heading(setting, say.deployment, beside, floor * 0.16, say.keeps),
+          ...prospect(say.forEver, say.keeps, floor * 0.16 + under, true),
+          ...prospect(say.untilDone, say.retries, top, false),
           ...beside.pods.slice(0, 1).map((pod) => bar(pod, floor * 0.16 + under)),
         ]
       : []),
@@ -191,7 +209,7 @@ function tries(setting: Setting, job: Work): Mark[] {
       ...mark(
         'limit',
         'plain',
-        isNarrow ? area(0, 38, 240, 24) : area(0, 100, 180, 60),
+        isNarrow ? area(0, 44, 240, 24) : area(0, 110, 180, 60),
         say.limit(job.limit),
         [
           word(say.failures(job.failed), 0, 12, paper.type, job.failed > 0 ? 'strong no' : 'quiet'),
@@ -225,11 +243,11 @@ function clockOf(time: number): string {
 function clock({ view: { now, isOff }, say, paper, isNarrow }: Setting): Mark {
   const state = isOff ? say.off : '';
   return isNarrow
-    ? mark('clock', 'plain', area(178, 0, 180, 24), say.clock, [
+    ? mark('clock', 'plain', area(178, 6, 180, 24), say.clock, [
         word(clockOf(now), 180, 12, 20, 'right mono strong'),
         word(state, 112, 12, 12, 'right no'),
       ])
-    : mark('clock', 'plain', area(0, 80, 260, 60), say.clock, [
+    : mark('clock', 'plain', area(0, 86, 260, 60), say.clock, [
         word(clockOf(now), 0, 30, 44, 'mono strong'),
         word(state, 0, 68, paper.type, 'no'),
       ]);
@@ -243,7 +261,7 @@ function whyStarted({ say }: Setting, { job, due, missed }: Start): string {
 function latest(setting: Setting, cron: Timetable): Mark[] {
   const { say, paper, small, isNarrow } = setting;
   return [
-    heading(setting, say.cronJob, cron, 0, say.schedule(cron.schedule)),
+    heading(setting, say.cronJob, cron, small - 6, say.schedule(cron.schedule)),
     clock(setting),
     ...cron.started.slice(-3).map((start, i) => {
       const at = isNarrow
@@ -262,7 +280,7 @@ function latest(setting: Setting, cron: Timetable): Mark[] {
 /** A row for each hour, a cell for each minute. Missed ones are dashes of one line, whose pitch the style sheet knows. */
 function minutes(setting: Setting, cron: Timetable): Mark[] {
   const { view, say, small, isNarrow } = setting;
-  const [left, top, pitch, row, thick] = isNarrow ? [46, 32, 5, 11, 8] : [380, 32, 12, 24, 18];
+  const [left, top, pitch, row, thick] = isNarrow ? [46, 34, 5, 11, 8] : [380, 40, 12, 22, 17];
   const cell = (time: number, count = 1) =>
     area(
       left + Math.floor((time % HOUR) / 60) * pitch,
@@ -275,7 +293,7 @@ function minutes(setting: Setting, cron: Timetable): Mark[] {
     (_, i) => cron.since + i * HOUR,
   );
   return [
-    heading(setting, say.cronJob, cron, 0, say.schedule(cron.schedule)),
+    heading(setting, say.cronJob, cron, small - 6, say.schedule(cron.schedule)),
     clock(setting),
     mark(
       'hours',
@@ -283,7 +301,7 @@ function minutes(setting: Setting, cron: Timetable): Mark[] {
       area(left - 3.8 * small, 0, 3.4 * small, top + hours.length * row),
       say.rows,
       hours
-        .filter((_, i) => (hours.length - i) % 2 === 1)
+        .filter((hour) => hours.length === 1 || hour % (2 * HOUR) === 0)
         .map((hour) => word(clockOf(hour), 0, cell(hour).y + thick / 2, small, 'mono quiet')),
     ),
     ...(isNarrow
@@ -292,7 +310,7 @@ function minutes(setting: Setting, cron: Timetable): Mark[] {
           mark(
             'columns',
             'plain',
-            area(left, 0, 60 * pitch, 26),
+            area(left, 12, 60 * pitch, 26),
             say.rows,
             ['00', '15', '30', '45'].map((minute) =>
               word(`:${minute}`, Number(minute) * pitch - 4, 13, small, 'mono quiet'),
@@ -338,7 +356,7 @@ function margin(setting: Setting, cron: Timetable, cell: (time: number) => Area)
   const { warning, deadline } = cron;
   const late = cron.started.filter(({ missed }) => missed > 1);
   const count = cron.missed.reduce((sum, one) => sum + one.minutes, late.length);
-  const [width, y] = isNarrow ? [NARROW.width, 232] : [290, 166];
+  const [width, y] = isNarrow ? [NARROW.width, 236] : [290, 176];
   const marks: Mark[] = [
     {
       ...mark('count', 'plain', area(0, y, width, 1.6 * type), say.count, [
@@ -348,22 +366,26 @@ function margin(setting: Setting, cron: Timetable, cell: (time: number) => Area)
     },
   ];
   const start = late.at(-1);
-  if (start !== undefined) {
+  // Its words stand where the next hour will.
+  if (start !== undefined && setting.view.now - start.due < HOUR - (start.due % HOUR)) {
     const at = cell(start.due);
-    const ring = area(at.x - 3, at.y - 3, at.width + 6, at.height + 6);
-    const isLeft = start.due % HOUR < HOUR / 2;
+    const side = start.due % HOUR < HOUR / 2 ? 1 : -1;
+    const stem = area(at.x + at.width / 2, at.y + at.height, 0, type * 0.9);
     const text = say.madeUp(clockOf(start.due), start.missed);
+    const length = widthOf(text, type);
+    const x = side > 0 ? stem.x + type : stem.x - type - length;
+    const foot = stem.y + stem.height;
+    const label = area(
+      Math.max(0, Math.min(x, setting.paper.width - length)),
+      foot - type / 2,
+      length,
+      type,
+    );
     marks.push(
-      mark('made up', 'kept', ring, whyStarted(setting, start), [
-        isNarrow
-          ? word(text, 46 - ring.x, 220 - ring.y, type, 'strong own')
-          : word(
-              text,
-              isLeft ? 44 : -8,
-              ring.height / 2 + 2,
-              type,
-              `strong own ${isLeft ? '' : 'right'}`,
-            ),
+      line('stem', stem, 'kept'),
+      line('foot', area(stem.x, foot, side * type * 0.6, 0), 'kept'),
+      mark('made up', 'plain', label, whyStarted(setting, start), [
+        word(text, 0, type / 2, type, 'strong own'),
       ]),
     );
   }
@@ -409,6 +431,8 @@ export const texts = {
     job: 'Job',
     cronJob: 'CronJob',
     pod: 'pod',
+    forEver: 'for ever',
+    untilDone: 'until done',
     keeps: 'Its work is never done. A program that ends here is started again.',
     retries: 'It makes a new pod for each one that fails, until the work has succeeded.',
     runs: 'it has not ended.',
@@ -445,6 +469,8 @@ export const texts = {
     job: '잡',
     cronJob: '크론잡',
     pod: '파드',
+    forEver: '끝없이',
+    untilDone: '마칠 때까지',
     keeps: '끝이 없는 일이에요. 프로그램이 끝나면 다시 시작돼요.',
     retries: '일이 성공할 때까지, 파드가 실패할 때마다 새 파드를 만들어요.',
     runs: '아직 끝나지 않았어요.',
