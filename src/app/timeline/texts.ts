@@ -166,9 +166,9 @@ export function formatDuration(micros: number): string {
 
 /** `2.1 s`, `5.0 min`: a fold's number has little room. */
 export function formatSkipped(micros: number): string {
-  const isMinutes = micros >= 120e6;
-  const value = micros / (isMinutes ? 60e6 : 1e6);
-  return `${value.toFixed(1)}${NO_BREAK}${isMinutes ? 'min' : 's'}`;
+  const [size, unit] =
+    micros >= 7_200e6 ? [3_600e6, 'h'] : micros >= 120e6 ? [60e6, 'min'] : [1e6, 's'];
+  return `${(micros / size).toFixed(1)}${NO_BREAK}${unit}`;
 }
 
 /** `0.25×` */

@@ -50,11 +50,15 @@ function layout(input: SheetInput): Mark[] {
   const job = show.has('tries') ? view.job : null;
   const cron = show.has('schedule') ? view.cron : null;
   // Where both may be shown, a Job keeps the paper until a start is missed.
-  if (job !== null && !cron?.missed.length) return tries(setting, job);
+  if (job !== null && !cron?.missed.length) return within('tries', tries(setting, job));
   if (cron === null) return [];
   return show.has('minutes') && cron.missed.length > 0
-    ? minutes(setting, cron)
-    : latest(setting, cron);
+    ? within('minutes', minutes(setting, cron))
+    : within('schedule', latest(setting, cron));
+}
+
+function within(layer: string, marks: readonly Mark[]): Mark[] {
+  return marks.map((one) => ({ ...one, layer: one.layer || layer }));
 }
 
 function area(x: number, y: number, width: number, height: number): Area {
@@ -329,10 +333,7 @@ function minutes(setting: Setting, cron: Timetable): Mark[] {
           ),
           span: [begins, begins + 0.1],
         },
-        {
-          ...mark(`missed ${from}`, 'plain', at, say.unmet(clockOf(from), count)),
-          layer: 'minutes',
-        },
+        mark(`missed ${from}`, 'plain', at, say.unmet(clockOf(from), count)),
       ];
     }),
     ...cron.started.map(
