@@ -12,6 +12,7 @@ import { clientVerbs } from './client/verbs';
 import type { Answers, Found, Moment, Names, Parts, Seen, SimPart } from './contract';
 import type { OwnersView } from './controllers/inquiries';
 import type { JobsView } from './controllers/jobScenery';
+import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
 import { controllersSeen } from './controllers/observe';
 import type { ControllersView } from './controllers/types';
@@ -295,6 +296,8 @@ export type ViewObject =
   | PlacementView
   | ControllersView
   | JobsView
+  | QueueView
+  | ManagersView
   | OwnersView
   | CopiesView
   | KubeletView
