@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type LayoutInput, layout } from '../../../src/app/timeline/layout';
 import { MARKS_MAX } from '../../../src/app/timeline/marks';
 import { eventOf, markAt, neighbour } from '../../../src/app/timeline/targets';
-import { textWidth } from '../../../src/app/timeline/texts';
+import { formatSkipped, textWidth } from '../../../src/app/timeline/texts';
 import { crowd, story } from './story';
 
 const LANES = ['you', 'client', 'raft', 'log', 'net'] as const;
@@ -252,4 +252,8 @@ describe('a run that is still being computed', () => {
     const late = growing({ zoom: { scale: 8, left: 9e6 } }).computing;
     expect(late).toEqual({ x: 0, width: 1010 });
   });
+});
+
+it('a folded night is said in hours', () => {
+  expect([2e6, 300e6, 50_400e6].map(formatSkipped).join()).toMatch(/^2.0\ss,5.0\smin,14.0\sh$/);
 });
