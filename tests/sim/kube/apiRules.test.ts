@@ -177,7 +177,9 @@ describe('the API server', () => {
       });
     const { code, body } = cluster.ask('DELETE', `${maps}?labelSelector=odd%3Dtrue`);
     expect([code, (body as KubeList).kind]).toEqual([200, 'ConfigMapList']);
-    const left = cluster.stored('/registry/configmaps/').map(({ metadata }) => metadata.name);
+    const left = cluster
+      .stored('/registry/configmaps/default/')
+      .map(({ metadata }) => metadata.name);
     expect(left).toEqual(['b']);
     expect(cluster.ask('DELETE', `${maps}?labelSelector=odd%3Dtrue`).code).toBe(200);
   });

@@ -218,7 +218,7 @@ describe('trouble in etcd', () => {
     // Whether it was written only the next request can tell; then everything goes on.
     cluster.for(5);
     expect([201, 409]).toContain(cluster.ask('POST', maps, map('m')).code);
-    expect(cluster.stored('/registry/configmaps/')).toHaveLength(1);
+    expect(cluster.stored('/registry/configmaps/default/')).toHaveLength(1);
   });
 
   it('stops writes and the newest reads without a quorum, while reads from the cache go on', () => {
@@ -296,7 +296,7 @@ describe('whoever watches', () => {
         );
       const store = newestStore(membersIn(cluster.world));
       const written = changesFrom(store as Mvcc, 1).filter(({ kv }) =>
-        kv.key.includes('/configmaps/'),
+        kv.key.includes('/configmaps/default/'),
       );
       expect(heard).toEqual(written.map(({ kv }) => kv.mod));
       expect(heard.length).toBeGreaterThan(4);

@@ -160,7 +160,8 @@ it('tells what it could not tell while the API server was away', () => {
   cluster.untilTrue(() => untold() !== undefined, 2);
   const { message } = untold()?.event ?? {};
   cluster.tell('apiserver/apiserver', { type: 'STOP' });
-  cluster.for(1);
+  // When the second try follows is drawn.
+  cluster.untilTrue(() => untold()?.tries !== 0, 1);
   expect(untold()?.tries).toBe(1);
   cluster.tell('apiserver/apiserver', { type: 'START' });
   cluster.for(20);
