@@ -160,6 +160,7 @@ export class FixturePlayer implements Player {
         search: '',
         passage: null,
         variant: null,
+        option: '',
         options: [],
         cast: { tokens: [], namespaces: [], users: [] },
       },

@@ -17,7 +17,7 @@ import { audit, recordAnswer } from './audit';
 import { unseenBy } from './cache';
 import { cors } from './cors';
 import { customKindAt, customKinds } from './definitions';
-import { collectionDone } from './deleting';
+import { collectionDone, deletionWarning } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, type ServerTurn, withVersion } from './etcd';
 import { seat } from './fairness';
@@ -306,10 +306,10 @@ function written(turn: ServerTurn, flight: InFlight, { succeeded, responses, rev
 /** The cache has gone on: whoever waited for that is answered. */
 export function resumeReaders(turn: ServerTurn): void {
   const { inFlight, etcd } = turn.state;
-  for (const flight of inFlight) {
-    const asks = etcd.calls.some((call) => call.for === flight.request.id);
-    if (flight.stage === 'reading' && !asks) advance(turn, flight);
-  }
+  const readers = inFlight.filter(({ stage }) => stage === 'reading');
+  if (readers.length === 0) return;
+  const asking = new Set(etcd.calls.map((call) => call.for));
+  for (const flight of readers) if (!asking.has(flight.request.id)) advance(turn, flight);
 }
 
 /** Nobody waits for ever. */
@@ -363,7 +363,8 @@ function route(turn: ServerTurn, flight: InFlight): Verdict {
       ? verb !== 'create'
       : isCreated === (verb === 'create') && verb !== 'delete';
   if (!isKnown) return refuse(NO_METHOD);
-  const warnings = kind.deprecation ? [...flight.warnings, kind.deprecation] : flight.warnings;
+  const warning = kind.deprecation || deletionWarning(flight, kind);
+  const warnings = warning ? [...flight.warnings, warning] : flight.warnings;
   return { event: 'PASSED', flight: { ...flight, kind, warnings } };
 }
 

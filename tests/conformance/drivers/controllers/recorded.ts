@@ -11,6 +11,7 @@ import type {
 import { KubeCluster } from '../../../support/kubeCluster';
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
+import { JOB_INVARIANTS } from './jobs';
 import { CONTROLLERS } from './reconcile';
 import { Room } from './room';
 
@@ -99,6 +100,7 @@ function silentAfter(pauses: readonly number[], release?: string): string[] {
 }
 
 const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure | null>> = {
+  ...JOB_INVARIANTS,
   'rollout-4-25-25': ({ sequence }) => {
     played ??= play();
     const { room, afterSecond } = played;
