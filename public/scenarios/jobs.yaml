@@ -7,8 +7,8 @@ metadata:
     en: A Job retries until it succeeds or reaches its limit. A CronJob makes up one missed run.
     ko: 잡은 성공하거나 한도에 닿을 때까지 다시 해요. 크론잡은 놓친 실행을 한 번만 메워요.
   question:
-    en: The cluster was off all night. What becomes of the work it missed?
-    ko: 클러스터가 밤새 꺼져 있었어요. 놓친 일은 어떻게 될까요?
+    en: Off all night. Is the missed work made up?
+    ko: 밤새 놓친 일은 어떻게 될까요?
   topic: controllers
   level: 2
   minutes: 4
