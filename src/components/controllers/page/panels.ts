@@ -37,3 +37,20 @@ export const ownersPicture = panel({
   offered: ({ kube }) => kube !== null,
   load: async () => ({ default: (await import('./OwnersFigure')).OwnersPanel }),
 });
+
+/** Any workload's pods over time, between its bounds, with the sum that decides what comes next. */
+export const workload = panel({
+  name: 'workload',
+  title: { en: 'Workload', ko: '워크로드' },
+  area: 'main',
+  least: { width: 680, height: 360 },
+  half: { width: 340, height: 200 },
+  insteadOf: 'cluster',
+  offered: ({ kube }) => kube !== null,
+  asked: {
+    open: { en: 'Show a workload over time', ko: '워크로드의 경과 보기' },
+    close: { en: 'Close the workload view', ko: '워크로드 보기 닫기' },
+    words: 'rollout maxSurge maxUnavailable partition backoffLimit hpa autoscaler 롤아웃 오토스케일러',
+  },
+  load: () => import('./WorkloadPanel'),
+});

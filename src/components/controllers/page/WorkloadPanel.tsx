@@ -1,0 +1,106 @@
+import '../../../ui/sheets.css';
+import './course.css';
+import { select as selectNode } from 'd3-selection';
+import { useRef, useState } from 'react';
+import { changeView, select } from '../../../store/store';
+import { useAsked } from '../../../ui/asking';
+import { Drawing } from '../../../ui/Drawing';
+import { drawMarks } from '../../../ui/marks';
+import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { attrs, layer } from '../../../ui/svg';
+import type { PanelProps } from '../../panel';
+import { type CourseMarks, layoutCourse } from './courseLayout';
+import { sentenceOf, texts } from './courseTexts';
+
+/** The column of sums with its gap, and the lines above and below the drawing. */
+const SUMS = 248;
+const LINES = 76;
+
+/** The workload that the selection belongs to: its pods over time, and the sum that decides what comes next. */
+export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
+  const { store } = useOrrery();
+  const say = texts[useOrreryState(({ view }) => view.lang)];
+  const selected = useOrreryState(({ selection }) => (selection?.kind === 'entity' ? selection.id : ''));
+  const [clicked, setClicked] = useState<string | null>(null);
+  // It stays while one looks at a node or an event.
+  const shown = useRef('');
+  const course = useAsked('workloadCourse', { ids: [selected, shown.current] }, side);
+  if (course === undefined) return <div data-busy />;
+  if (course === null) return <p className="course">{say.empty}</p>;
+  const { why, choices, sums } = course;
+  shown.current = why.id;
+  const isWide = size.width >= 640;
+  const scale = isWide && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
+  const paper = {
+    width: Math.floor((size.width - (isWide ? SUMS : variant === 'article' ? 0 : 16)) / scale),
+    height: Math.floor((isWide ? Math.max(180, size.height - LINES) : 320) / scale),
+  };
+  const drawn = layoutCourse(course, instant.at, paper, say);
+  const marks = drawn.marks.map((mark) => (mark.is?.entity === selected && selected !== why.id ? { ...mark, look: 'plain chosen' } : mark));
+  function pick(id: string | null): void {
+    setClicked(id);
+    if (id?.includes('/')) select(store, { kind: 'entity', id });
+  }
+  function explain(): void {
+    pick(why.id);
+    changeView(store, { inspectorOpen: true });
+  }
+  return (
+    <div className={isWide ? 'course wide' : 'course'} style={variant === 'article' ? undefined : { height: size.height }}>
+      <header>
+        <select aria-label={say.workload} value={why.id} onChange={({ target }) => pick(target.value)}>
+          {choices.map((id) => (
+            <option key={id} value={id}>
+              {id.replace('/default/', '/')}
+            </option>
+          ))}
+        </select>
+        <p>
+          {sentenceOf(why, say)}{' '}
+          {why.cause !== 'whole' && side === 'own' && (
+            <button type="button" onClick={explain}>
+              {say.why(why.gist)}
+            </button>
+          )}
+        </p>
+      </header>
+      <div className="sheets live">
+        <Drawing className="course-drawing" caption={say.caption} marks={{ ...drawn, marks }} draw={drawCourse} scale={scale} onSelect={pick} />
+        <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
+      </div>
+      <div className="course-sums">
+        {sums.map(({ lines, fields }) => (
+          <Reckoning key={lines.at(-1)?.[0]} foot={fields} rows={lines.map(([term, number, sign = '']) => [say.terms[term], `${sign} ${number}`.replace('-', '−')])} />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** As on paper: the result stands under a line. */
+function Reckoning({ rows, foot }: { readonly rows: readonly (readonly [string, string])[]; readonly foot: string }) {
+  return (
+    <table>
+      {foot !== '' && <caption>{foot}</caption>}
+      <tbody>
+        {rows.map(([name, value]) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            <td>{value}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function drawCourse(svg: SVGSVGElement, marks: CourseMarks): void {
+  layer(selectNode(svg), 'levels')
+    .selectAll<SVGGElement, CourseMarks['paths'][number]>('g')
+    .data(marks.paths)
+    .join((enter) => enter.append('g').call((group) => group.append('path')))
+    .call(attrs, { 'data-entity': ({ key }) => key })
+    .select('path')
+    .call(attrs, { class: ({ key }) => `level-${key}`, d: ({ d }) => d });
+  drawMarks(svg, marks);
+}

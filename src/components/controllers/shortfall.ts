@@ -1,0 +1,340 @@
+import type { Micros } from '../../kernel/types';
+import { claimsOf, type PersistentVolumeClaim } from '../../kube/storage';
+import type { Condition, Deployment, KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../kube/types';
+import { podStatusOf } from '../apiserver/kinds/podColumns';
+import type { Values } from '../explanation';
+import { type Counted, countOf, type Family, idOf, ordinalsOf } from './ownerChain';
+import { hashOf } from './sim/controllerRevisions';
+import { byTemplate } from './sim/deployment/revisions';
+import { isActiveSet, shrinkOld } from './sim/deployment/rollout';
+import { hasEnded, isActive, isReady, untilAvailable } from './sim/pods';
+
+/** "Why 0/3?": from a workload along owners and causes to the object that knows. */
+export interface Shortfall {
+  readonly cause: Cause;
+  /** The rule by which that cause holds more up than itself. */
+  readonly rule?: 'predecessor' | 'rolling' | 'recreating' | 'forbidden';
+  readonly values: Values;
+  readonly witnesses: readonly Witness[];
+  /** All causes that its pods have, each with one of them; the first was followed. */
+  readonly troubles?: readonly (Pick<Shortfall, 'cause' | 'values'> & { readonly id: string; readonly count: number })[];
+  readonly retryAt?: Micros | null;
+}
+
+/** What will not pass by itself comes first. */
+const OF_PODS = ['nodeSilent', 'claimMissing', 'claimUnbound', 'unschedulable', 'gated', 'image', 'config', 'mount', 'outOfMemory', 'killedByProbe', 'crashes', 'probe', 'readinessGate', 'unjudged', 'ending', 'starting', 'warming'] as const;
+
+export type Cause =
+  | (typeof OF_PODS)[number]
+  | 'quota' | 'webhook' | 'refused' | 'noLeader' | 'switchedOff' | 'syncFails' | 'behind'
+  | 'deleted' | 'paused' | 'suspended' | 'partition' | 'onDelete' | 'noNodes'
+  | 'backOff' | 'failed' | 'running' | 'complete' | 'notDue' | 'missed' | 'managed' | 'whole';
+
+export interface Witness {
+  readonly object: KubeObject;
+  /** Verbatim. It is asked of the object's earlier versions too, which tells since when it says so. */
+  readonly says: (version: never) => string;
+  readonly event?: KubeEvent | undefined;
+}
+
+/** The objects, and what no object tells. */
+export interface Scope extends Family {
+  readonly epoch: Micros;
+  readonly now: Micros;
+  isTended(node: string): boolean;
+  workOn(object: KubeObject): {
+    readonly controller: string;
+    readonly absence: 'noLeader' | 'switchedOff' | null;
+    /** Of its last sync; '' = none. */
+    readonly error: string;
+    readonly retryAt: Micros | null;
+  };
+}
+
+export function shortfallOf(scope: Scope, owner: Counted): Shortfall {
+  if (owner.metadata.deletionTimestamp !== undefined)
+    return found('deleted', witness(owner, ({ metadata }) => (metadata.finalizers ?? []).join(', ')));
+  switch (owner.kind) {
+    case 'Deployment':
+      return ofDeployment(scope, owner as Deployment);
+    case 'StatefulSet':
+      return ofStatefulSet(scope, owner);
+    case 'Job':
+      return ofJob(scope, owner);
+    case 'CronJob':
+      return ofCronJob(scope, owner);
+    default:
+      return ofSet(scope, owner);
+  }
+}
+
+function ofDeployment(scope: Scope, deployment: Deployment): Shortfall {
+  const { spec, status } = deployment;
+  const sets = scope.childrenOf<ReplicaSet>(deployment, 'ReplicaSet');
+  const { newest, old } = byTemplate(deployment, sets);
+  const isRolling = old.some(isActiveSet);
+  if (spec.paused && (newest === null || isRolling))
+    return found('paused', witness(deployment, (one) => `spec.paused: ${one.spec.paused}`));
+  const own = conditional(deployment, 'Progressing');
+  if (spec.strategy.type === 'Recreate' && !newest?.spec.replicas)
+    for (const set of old) {
+      const pod = podsOf(scope, set).find((one) => !hasEnded(one) && !isActive(one));
+      if (pod) return { ...below([own, witness(set)], ofPod(scope, pod)), rule: 'recreating' };
+    }
+  if (newest === null) return unattended(scope, deployment);
+  // With the new pods in order, old ones may still be unable to go.
+  for (const set of [newest, ...old]) {
+    const inner = shortfallOf(scope, set);
+    if (inner.cause === 'whole') continue;
+    const isHeld = set === newest && isRolling && shrinkOld(deployment, old, newest).length === 0;
+    return { ...below([own], inner), ...(isHeld && { rule: 'rolling' }) };
+  }
+  const isWhole = !isRolling && (status.readyReplicas ?? 0) === spec.replicas;
+  return isWhole ? found('whole', own) : unattended(scope, deployment);
+}
+
+/** Whoever wants so many pods at once. */
+function ofSet(scope: Scope, set: Counted): Shortfall {
+  const { have, wanted } = countOf(set);
+  const pods = podsOf(scope, set).filter((pod) => !hasEnded(pod));
+  const active = pods.filter(isActive);
+  const isShort = active.length < wanted;
+  // Only these wait until a pod's place is free.
+  const hasPlaces = set.kind === 'DaemonSet' || set.kind === 'StatefulSet';
+  const trouble = (isShort ? unmade(scope, set) : null) ?? ofPods(scope, set, isShort && hasPlaces ? pods : active);
+  if (trouble !== null) return trouble;
+  const { metadata, spec, status } = set;
+  if (active.length !== wanted || have !== wanted || status?.observedGeneration !== metadata.generation)
+    return unattended(scope, set);
+  if (set.kind === 'DaemonSet' && wanted === 0) return found('noNodes', witness(set));
+  const updated = status?.updatedNumberScheduled ?? status?.updatedReplicas ?? 0;
+  if (!hasPlaces || updated >= wanted) return found('whole', witness(set));
+  if (spec?.updateStrategy?.type === 'OnDelete')
+    return found('onDelete', witness(set, (one) => `updateStrategy.type: ${one.spec?.updateStrategy?.type}`));
+  const partition = partitionOf(set);
+  const due = new Set(ordinalsOf(set).slice(partition));
+  const isHeld = partition > 0 && active.every((pod) => !due.has(pod.metadata.name) || hashOf(pod) === status?.updateRevision);
+  return isHeld
+    ? found('partition', witness(set, (one) => `rollingUpdate.partition: ${partitionOf(one)}`), { partition })
+    : unattended(scope, set);
+}
+
+export function partitionOf({ spec }: Counted): number {
+  return spec?.updateStrategy?.rollingUpdate?.partition ?? 0;
+}
+
+function ofStatefulSet(scope: Scope, set: Counted): Shortfall {
+  const pods = new Map(podsOf(scope, set).map((pod) => [pod.metadata.name, pod]));
+  const names = ordinalsOf(set);
+  const gap = names.findIndex((name) => !pods.has(name));
+  if (gap > 0 && set.spec?.podManagementPolicy !== 'Parallel')
+    for (const before of names.slice(0, gap)) {
+      const trouble = ofPods(scope, set, [pods.get(before) as Pod]); // it lies before the gap
+      if (trouble !== null)
+        return { ...trouble, rule: 'predecessor', values: { ...trouble.values, before, next: names[gap] ?? '' } };
+    }
+  return ofSet(scope, set);
+}
+
+function ofJob(scope: Scope, job: Counted): Shortfall {
+  const { spec = {}, status = {} } = job;
+  const pods = podsOf(scope, job);
+  const lastFailed = pods.filter((pod) => pod.status.phase === 'Failed').slice(-1).map((pod) => witness(pod, exitOf));
+  const holds = (type: string) => conditionOf(job, type)?.status === 'True';
+  if (holds('Complete')) return found('complete', conditional(job, 'Complete'));
+  const end = ['Failed', 'FailureTarget'].find(holds);
+  if (end !== undefined) return above(found('failed', conditional(job, end)), lastFailed);
+  if (spec.suspend) return suspended(job);
+  if (spec.parallelism === 0) return found('suspended', witness(job, (one) => `spec.parallelism: ${one.spec?.parallelism}`));
+  if ((spec.managedBy ?? JOB_CONTROLLER) !== JOB_CONTROLLER)
+    return found('managed', witness(job, () => `spec.managedBy: ${spec.managedBy}`));
+  const active = pods.filter(isActive);
+  const { completions, parallelism = 1 } = spec;
+  const { succeeded = 0, failed = 0 } = status;
+  // Without completions, the first success means that no further pod is made.
+  const left = completions === undefined ? (succeeded > 0 ? 0 : parallelism) : completions - succeeded;
+  if (active.length < Math.min(parallelism, left)) {
+    const obstacle = unmade(scope, job);
+    if (obstacle !== null) return obstacle;
+    const { retryAt } = scope.workOn(job);
+    if (failed > 0 && retryAt !== null) {
+      const own = witness(job, (one) => `status.failed: ${one.status?.failed}`);
+      return { ...above(found('backOff', own, { failed }), lastFailed), retryAt };
+    }
+  }
+  return (
+    ofPods(scope, job, active.length > 0 ? active : pods.filter((pod) => !hasEnded(pod))) ??
+    (active.length > 0 ? found('running', witness(job), { active: active.length }) : unattended(scope, job))
+  );
+}
+const JOB_CONTROLLER = 'kubernetes.io/job-controller';
+
+function ofCronJob(scope: Scope, cron: Counted): Shortfall {
+  if (cron.spec?.suspend) return suspended(cron);
+  const obstacle = unmade(scope, cron);
+  if (obstacle !== null) return obstacle;
+  const { retryAt } = scope.workOn(cron);
+  const said = scope.eventsOf(cron).at(-1);
+  const own = witness(cron, ({ spec }) => `spec.schedule: ${spec?.schedule}`);
+  if (said?.reason === 'MissSchedule') return { ...found('missed', { ...own, event: said }), retryAt };
+  const job = scope.childrenOf(cron, 'Job').at(-1);
+  const inner = job && shortfallOf(scope, job);
+  if (inner === undefined || inner.cause === 'complete') return { ...found('notDue', own), retryAt };
+  return said?.reason === 'JobAlreadyActive'
+    ? { ...below([{ ...own, event: said }], inner), rule: 'forbidden' }
+    : below([own], inner);
+}
+
+function suspended(owner: Counted): Shortfall {
+  return found('suspended', witness(owner, ({ spec }) => `spec.suspend: ${spec?.suspend}`));
+}
+
+/** What keeps an owner from making what it lacks; null = nothing is known to. */
+function unmade(scope: Scope, owner: Counted): Shortfall | null {
+  const { absence, error, retryAt } = scope.workOn(owner);
+  if (absence !== null) return unattended(scope, owner);
+  // An Event outlives what it complains of by an hour: it counts only while the controller still fails.
+  const refusal = error || (conditionOf(owner, 'ReplicaFailure')?.message ?? '');
+  const event = scope.eventsOf(owner).findLast(({ reason }) => reason === 'FailedCreate');
+  if (!/forbidden|denied|webhook|is invalid/.test(refusal)) return null;
+  const [cause, by] = refuserIn(refusal);
+  // After 25 Events about one object the next ones are dropped.
+  const isTold = event !== undefined && refuserIn(event.message).join() === [cause, by].join();
+  const own = isTold ? { ...witness(owner), event } : witness(owner, () => refusal);
+  const quota = cause === 'quota' ? scope.get(`resourcequota/${owner.metadata.namespace}/${by}`) : undefined;
+  return { ...above(found(cause, own, { by }), quota ? [witness(quota, usageOf)] : []), retryAt };
+}
+
+function refuserIn(message: string): readonly [Cause, name: string] {
+  const quota = /(?:exceeded|failed|status unknown for) quota: ([\w.-]+)/.exec(message)?.[1];
+  const webhook = /webhook "([^"]+)"/.exec(message)?.[1];
+  return webhook ? ['webhook', webhook] : quota ? ['quota', quota] : ['refused', ''];
+}
+
+/** As `kubectl get quota` prints it. */
+function usageOf({ spec, status }: Counted): string {
+  return Object.entries(spec?.hard ?? {}).map(([name, hard]) => `${name}: ${status?.used?.[name] ?? 0}/${hard}`).join(', ');
+}
+
+/** It is its controller's turn. */
+function unattended(scope: Scope, owner: Counted): Shortfall {
+  const { absence, controller, error, retryAt } = scope.workOn(owner);
+  if (absence === null && error !== '')
+    return { ...found('syncFails', witness(owner, () => error), { controller }), retryAt };
+  return found(absence ?? 'behind', witness(owner), { controller });
+}
+
+/** null = all of them are available. */
+function ofPods(scope: Scope, owner: Counted, pods: readonly Pod[]): Shortfall | null {
+  const all = pods
+    .filter((pod) => !isActive(pod) || untilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0)
+    .map((pod) => ({ id: idOf(pod), why: ofPod(scope, pod) }));
+  const kinds = OF_PODS.flatMap((cause) => {
+    const alike = all.filter(({ why }) => why.cause === cause);
+    return alike.slice(0, 1).map((one) => ({ ...one, count: alike.length }));
+  });
+  if (kinds[0] === undefined) return null;
+  const troubles = kinds.map(({ id, count, why: { cause, values } }) => ({ id, count, cause, values }));
+  return { ...below([witness(owner)], kinds[0].why), troubles };
+}
+
+function ofPod(scope: Scope, pod: Pod): Shortfall {
+  const { nodeName = '', readinessGates = [] } = pod.spec;
+  const node = scope.get<Node>(`node/${nodeName}`);
+  const events = scope.eventsOf(pod);
+  const last = (pattern: RegExp) => events.findLast(({ reason, message }) => pattern.test(`${reason} ${message}`));
+  const told = (cause: Cause, event?: KubeEvent, says?: (one: Pod) => string) => found(cause, { ...witness(pod, says), event }, { node: nodeName });
+  if (nodeName !== '' && !(node && isReady(node) && scope.isTended(nodeName)))
+    return above(told('nodeSilent'), node ? [conditional(node, 'Ready')] : []);
+  if (!isActive(pod)) return told('ending', last(/^Killing/), ({ metadata }) => (metadata.finalizers ?? []).join(', '));
+  if (nodeName === '') return ofUnplaced(scope, pod);
+  if (isReady(pod)) return told('warming');
+  const waits = waitingOf(pod);
+  if (/^\w*Image/.test(waits)) return told('image', last(/^Failed Failed to pull/), waitingOf);
+  if (/^CreateContainer/.test(waits)) return told('config', undefined, waitingOf);
+  const unready = unreadyOf(pod);
+  if (unready.some(({ state, lastState }) => state.terminated ?? (state.waiting && lastState.terminated))) {
+    if (exitOf(pod).includes('OOMKilled')) return told('outOfMemory', last(/^BackOff/), exitOf);
+    if (last(/^Killing .* failed \w+ probe/)) return told('killedByProbe', last(/^Unhealthy (Liveness|Startup)/), exitOf);
+    return told('crashes', last(/^BackOff/), exitOf);
+  }
+  const probe = last(/^Unhealthy/);
+  if (probe && unready.some(({ state }) => state.running)) return told('probe', probe);
+  if (events.at(-1)?.reason === 'FailedMount') return told('mount', events.at(-1));
+  if (readinessGates.length > 0 && conditionOf(pod, 'ContainersReady')?.status === 'True')
+    return found('readinessGate', conditional(pod, 'Ready'));
+  return told('starting', events.at(-1));
+}
+
+function ofUnplaced(scope: Scope, pod: Pod): Shortfall {
+  const verdict = conditionOf(pod, 'PodScheduled');
+  const own = conditional(pod, 'PodScheduled');
+  if (pod.spec.schedulingGates?.length) return found('gated', own);
+  // A claim that waits for its first consumer is not to blame for a pod that fits nowhere.
+  for (const { key, name: by } of claimsOf(pod)) {
+    const claim = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
+    if (claim === undefined) return found('claimMissing', own, { by });
+    const isBlamed = verdict === undefined ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node'] : /volume/i.test(verdict.message ?? '');
+    if (claim.status?.phase === 'Bound' || !isBlamed) continue;
+    return above(found('claimUnbound', own, { by }), [{ ...witness(claim), event: scope.eventsOf(claim).at(-1) }]);
+  }
+  const isRefused = verdict?.status === 'False' && verdict.reason !== 'SchedulingGated';
+  return found(isRefused ? 'unschedulable' : 'unjudged', own, { by: pod.spec.schedulerName ?? '' });
+}
+
+function unreadyOf({ status, spec }: Pod) {
+  return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].filter(
+    ({ ready, state }) => !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
+  );
+}
+
+function waitingOf(pod: Pod): string {
+  const waiting = unreadyOf(pod).find(({ state }) => state.waiting?.message)?.state.waiting;
+  return waiting ? `${waiting.reason}: ${waiting.message}` : '';
+}
+
+/** In the words of `kubectl describe`. */
+function exitOf(pod: Pod): string {
+  const [end] = unreadyOf(pod).flatMap(({ state, lastState }) => state.terminated ?? lastState.terminated ?? []);
+  return pod.status.message ?? (end ? `Reason: ${end.reason}, Exit Code: ${end.exitCode}` : '');
+}
+
+/** What `kubectl get` would show of it first. */
+export function gistOf(object: Counted): string {
+  if (object.kind === 'Pod') return podStatusOf(object as Pod);
+  if (object.spec?.template === undefined) return object.status?.phase ?? '';
+  const { have, wanted } = countOf(object);
+  return `${have}/${wanted}`;
+}
+
+function podsOf(scope: Scope, owner: KubeObject): readonly Pod[] {
+  return scope.childrenOf<Pod>(owner, 'Pod');
+}
+
+function conditionOf(object: KubeObject, type: string): Condition | undefined {
+  return (object as Counted).status?.conditions?.find((one) => one.type === type);
+}
+
+function witness<O extends KubeObject>(object: O, says: (version: O) => string = () => ''): Witness {
+  return { object, says };
+}
+
+function conditional(object: KubeObject, type: string): Witness {
+  return witness(object, (version) => {
+    const { reason, message } = conditionOf(version, type) ?? {};
+    return [reason, message].filter(Boolean).join(': ');
+  });
+}
+
+function found(cause: Cause, own: Witness, values: Values = {}): Shortfall {
+  const { kind, metadata } = own.object;
+  return { cause, values: { kind, name: metadata.name, ...values }, witnesses: [own] };
+}
+
+function below(owners: readonly Witness[], inner: Shortfall): Shortfall {
+  return { ...inner, witnesses: [...owners, ...inner.witnesses] };
+}
+
+function above(outer: Shortfall, further: readonly Witness[]): Shortfall {
+  return { ...outer, witnesses: [...outer.witnesses, ...further] };
+}
