@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
-import { owners, ownersPicture, replicas, rollout } from './controllers/page/panels';
+import { owners, ownersPicture, replicas, rollout, workload } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
@@ -26,6 +26,7 @@ export const PANELS = [
   stations,
   ownersPicture,
   copiesPicture,
+  workload,
 ] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];

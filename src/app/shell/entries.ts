@@ -1,4 +1,5 @@
 import { FLAG_NAMES } from '../../components/apiserver/commandLine';
+import { WORKLOAD } from '../../components/apiserver/names';
 import { findable } from '../../components/list';
 import type { Panel } from '../../components/panel';
 import { PANELS, type PanelName } from '../../components/panels';
@@ -44,6 +45,7 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
     ];
   return [
     ...entityEntries(state),
+    ...whyEntries(state),
     ...(mayAct(state) ? deedEntries(sceneOf(instant.objects)) : []),
     ...lessonEntries(state),
     ...branchEntries(state),
@@ -267,6 +269,23 @@ function entityEntries({ instant }: State): Entry[] {
       run: ({ pick }) => pick({ kind: 'entity', id }),
     }),
   );
+}
+
+/** "Why 0/3?" of each workload that lacks something: its card begins with the answer. */
+function whyEntries({ instant }: State): Entry[] {
+  return [...instant.objects.values()].flatMap((one): Entry | [] => {
+    if ((one.kind !== 'workload' && one.kind !== 'listed') || !WORKLOAD.test(one.id)) return [];
+    if (one.kind === 'listed' ? !one.isInTheWay : one.ready >= one.wanted) return [];
+    const gist = one.kind === 'listed' ? one.gist : `${one.ready}/${one.wanted}`;
+    return {
+      id: `why/${one.id}`,
+      group: 'commands',
+      title: { en: `Why ${gist}?`, ko: `왜 ${gist}일까요?` },
+      detail: same(`${one.type} ${one.name}`),
+      words: 'not ready stuck 이유 원인',
+      run: ({ pick }) => pick({ kind: 'entity', id: one.id }),
+    };
+  });
 }
 
 /** Each leads to its field on the card of the API server that is selected, else of the first. */

@@ -183,19 +183,22 @@ function eventsAbout(moment: Moment, { kind }: Kind, id: string, epoch: number):
         (namespace === undefined || about.namespace === namespace),
     )
     .map((said) => {
-      const { type, reason, message, count, series, metadata, source } = said;
-      const at = saidAt(said, epoch);
+      const { type, reason, message, count, series, metadata } = said;
       return {
         name: metadata.name,
         type,
         reason,
         message,
         count: series?.count ?? count ?? 1,
-        at,
-        event: eventAt(moment, at, source?.host),
+        ...whenSaid(moment, said, epoch),
       };
     })
     .sort((a, b) => a.at - b.at);
+}
+
+export function whenSaid(moment: Moment, said: KubeEvent, epoch: number) {
+  const at = saidAt(said, epoch);
+  return { at, event: eventAt(moment, at, said.source?.host) };
 }
 
 /** To the microsecond: who makes an Event writes the time into its name, in nanoseconds. */

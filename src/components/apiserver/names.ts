@@ -4,6 +4,10 @@ import type { ApiServerView } from './types';
 
 const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.apiserver.names ?? [];
 
+/** Ids of the objects that make pods. */
+export const WORKLOAD =
+  /^(deployment|replicaset|replicationcontroller|statefulset|daemonset|job|cronjob)\//;
+
 export const apiserverNames: Names = {
   entities: { apiserver: names },
   processes: { apiserver: names },

@@ -65,7 +65,7 @@ export interface WorkloadView {
   /** Labels of the pods that it counts. */
   readonly selector: Readonly<Record<string, string>>;
   /** How many pods more, and how many ready ones fewer, an update may have; numbers or percentages. */
-  readonly update: { readonly surge: string; readonly unavailable: string };
+  readonly update: { readonly surge: number | string; readonly unavailable: number | string };
   readonly ready: number;
   readonly owner: string;
   readonly image: string;
@@ -252,8 +252,8 @@ function viewWorkload({ kind, metadata, spec, status }: Deployment | ReplicaSet)
     wanted: spec.replicas,
     selector: spec.selector.matchLabels ?? {},
     update: {
-      surge: String(('strategy' in spec && spec.strategy.rollingUpdate?.maxSurge) || 0),
-      unavailable: String(('strategy' in spec && spec.strategy.rollingUpdate?.maxUnavailable) || 0),
+      surge: ('strategy' in spec && spec.strategy.rollingUpdate?.maxSurge) || 0,
+      unavailable: ('strategy' in spec && spec.strategy.rollingUpdate?.maxUnavailable) || 0,
     },
     ready: status?.readyReplicas ?? 0,
     owner: ownerOf(metadata),

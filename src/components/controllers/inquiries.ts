@@ -1,12 +1,9 @@
 import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
-import { storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { short } from '../explanation';
-import { type Chain, chainOf, makesPods, type Owner } from './ownerChain';
+import { type Chain, chainOf, makesPods } from './ownerChain';
 import { controllerOf } from './sim/owning';
-import type { ControllersState } from './types';
+import { runAt, whyShort, workloadCourse } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
 export interface OwnersView extends Chain {
@@ -18,30 +15,24 @@ export interface OwnersView extends Chain {
 
 export const answers = {
   kinds: ['controllers'],
-  questions: {},
+  questions: {
+    /** "Why 0/3?"; null = that is no workload, or it is not there. */
+    whyShort,
+    /** A workload's pods over time; null = the cluster has none. */
+    workloadCourse,
+  },
   scenery(moment, { figure }) {
     const view = figure === 'owners' ? ownersAt(moment) : null;
     return view === null ? [] : [['owners', view] as const];
   },
 } satisfies Answers;
 
-function ownersAt({ world, history }: Moment): OwnersView | null {
-  const objects = storedObjects(newestStore(membersIn(world)));
-  const root = objects.find((one) => makesPods(one) && controllerOf(one) === null);
+function ownersAt(moment: Moment): OwnersView | null {
+  const run = runAt(moment);
+  const root = run.objects.find((one) => makesPods(one) && controllerOf(one) === null);
   if (root === undefined) return null;
-  const chain = chainOf(objects, root);
-  const { id, type } = chain.owners.at(-1) as Owner; // the root, at least
-  const retry = [...world.entities]
-    .filter(([entity]) => entity.startsWith('controllers/'))
-    .map(([, { state }]) => state as ControllersState)
-    .filter(({ status }) => status === 'running')
-    .flatMap(
-      ({ controllers }) => controllers[`${type.toLowerCase()}-controller`]?.queue.delayed ?? [],
-    )
-    .find(({ key }) => key === short(id));
-  const createdAt = sinceStart(
-    history.watched.cluster.kube?.epoch ?? 0,
-    root.metadata.creationTimestamp,
-  );
-  return { ...chain, kind: 'owners', createdAt, retryAt: retry?.at ?? null };
+  const chain = chainOf(run, root);
+  const { retryAt } = run.workOn(run.get(chain.owners.at(-1)?.id ?? '') ?? root);
+  const createdAt = sinceStart(run.epoch, root.metadata.creationTimestamp);
+  return { ...chain, kind: 'owners', createdAt, retryAt };
 }

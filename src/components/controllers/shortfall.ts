@@ -1,6 +1,14 @@
 import type { Micros } from '../../kernel/types';
 import { claimsOf, type PersistentVolumeClaim } from '../../kube/storage';
-import type { Condition, Deployment, KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../kube/types';
+import type {
+  Condition,
+  Deployment,
+  KubeEvent,
+  KubeObject,
+  Node,
+  Pod,
+  ReplicaSet,
+} from '../../kube/types';
 import { podStatusOf } from '../apiserver/kinds/podColumns';
 import type { Values } from '../explanation';
 import { type Counted, countOf, type Family, idOf, ordinalsOf } from './ownerChain';
@@ -17,18 +25,57 @@ export interface Shortfall {
   readonly values: Values;
   readonly witnesses: readonly Witness[];
   /** All causes that its pods have, each with one of them; the first was followed. */
-  readonly troubles?: readonly (Pick<Shortfall, 'cause' | 'values'> & { readonly id: string; readonly count: number })[];
+  readonly troubles?: readonly (Pick<Shortfall, 'cause' | 'values'> & {
+    readonly id: string;
+    readonly count: number;
+  })[];
   readonly retryAt?: Micros | null;
 }
 
 /** What will not pass by itself comes first. */
-const OF_PODS = ['nodeSilent', 'claimMissing', 'claimUnbound', 'unschedulable', 'gated', 'image', 'config', 'mount', 'outOfMemory', 'killedByProbe', 'crashes', 'probe', 'readinessGate', 'unjudged', 'ending', 'starting', 'warming'] as const;
+const OF_PODS = [
+  'nodeSilent',
+  'claimMissing',
+  'claimUnbound',
+  'unschedulable',
+  'gated',
+  'image',
+  'config',
+  'mount',
+  'outOfMemory',
+  'killedByProbe',
+  'crashes',
+  'probe',
+  'readinessGate',
+  'unjudged',
+  'ending',
+  'starting',
+  'warming',
+] as const;
 
 export type Cause =
   | (typeof OF_PODS)[number]
-  | 'quota' | 'webhook' | 'refused' | 'noLeader' | 'switchedOff' | 'syncFails' | 'behind'
-  | 'deleted' | 'paused' | 'suspended' | 'partition' | 'onDelete' | 'noNodes'
-  | 'backOff' | 'failed' | 'running' | 'complete' | 'notDue' | 'missed' | 'managed' | 'whole';
+  | 'quota'
+  | 'webhook'
+  | 'refused'
+  | 'noLeader'
+  | 'switchedOff'
+  | 'syncFails'
+  | 'behind'
+  | 'deleted'
+  | 'paused'
+  | 'suspended'
+  | 'partition'
+  | 'onDelete'
+  | 'noNodes'
+  | 'backOff'
+  | 'failed'
+  | 'running'
+  | 'complete'
+  | 'notDue'
+  | 'missed'
+  | 'managed'
+  | 'whole';
 
 export interface Witness {
   readonly object: KubeObject;
@@ -53,7 +100,10 @@ export interface Scope extends Family {
 
 export function shortfallOf(scope: Scope, owner: Counted): Shortfall {
   if (owner.metadata.deletionTimestamp !== undefined)
-    return found('deleted', witness(owner, ({ metadata }) => (metadata.finalizers ?? []).join(', ')));
+    return found(
+      'deleted',
+      witness(owner, ({ metadata }) => (metadata.finalizers ?? []).join(', ')),
+    );
   switch (owner.kind) {
     case 'Deployment':
       return ofDeployment(scope, owner as Deployment);
@@ -74,7 +124,10 @@ function ofDeployment(scope: Scope, deployment: Deployment): Shortfall {
   const { newest, old } = byTemplate(deployment, sets);
   const isRolling = old.some(isActiveSet);
   if (spec.paused && (newest === null || isRolling))
-    return found('paused', witness(deployment, (one) => `spec.paused: ${one.spec.paused}`));
+    return found(
+      'paused',
+      witness(deployment, (one) => `spec.paused: ${one.spec.paused}`),
+    );
   const own = conditional(deployment, 'Progressing');
   if (spec.strategy.type === 'Recreate' && !newest?.spec.replicas)
     for (const set of old) {
@@ -101,21 +154,36 @@ function ofSet(scope: Scope, set: Counted): Shortfall {
   const isShort = active.length < wanted;
   // Only these wait until a pod's place is free.
   const hasPlaces = set.kind === 'DaemonSet' || set.kind === 'StatefulSet';
-  const trouble = (isShort ? unmade(scope, set) : null) ?? ofPods(scope, set, isShort && hasPlaces ? pods : active);
+  const trouble =
+    (isShort ? unmade(scope, set) : null) ??
+    ofPods(scope, set, isShort && hasPlaces ? pods : active);
   if (trouble !== null) return trouble;
   const { metadata, spec, status } = set;
-  if (active.length !== wanted || have !== wanted || status?.observedGeneration !== metadata.generation)
+  if (
+    active.length !== wanted ||
+    have !== wanted ||
+    status?.observedGeneration !== metadata.generation
+  )
     return unattended(scope, set);
   if (set.kind === 'DaemonSet' && wanted === 0) return found('noNodes', witness(set));
   const updated = status?.updatedNumberScheduled ?? status?.updatedReplicas ?? 0;
   if (!hasPlaces || updated >= wanted) return found('whole', witness(set));
   if (spec?.updateStrategy?.type === 'OnDelete')
-    return found('onDelete', witness(set, (one) => `updateStrategy.type: ${one.spec?.updateStrategy?.type}`));
+    return found(
+      'onDelete',
+      witness(set, (one) => `updateStrategy.type: ${one.spec?.updateStrategy?.type}`),
+    );
   const partition = partitionOf(set);
   const due = new Set(ordinalsOf(set).slice(partition));
-  const isHeld = partition > 0 && active.every((pod) => !due.has(pod.metadata.name) || hashOf(pod) === status?.updateRevision);
+  const isHeld =
+    partition > 0 &&
+    active.every((pod) => !due.has(pod.metadata.name) || hashOf(pod) === status?.updateRevision);
   return isHeld
-    ? found('partition', witness(set, (one) => `rollingUpdate.partition: ${partitionOf(one)}`), { partition })
+    ? found(
+        'partition',
+        witness(set, (one) => `rollingUpdate.partition: ${partitionOf(one)}`),
+        { partition },
+      )
     : unattended(scope, set);
 }
 
@@ -131,7 +199,11 @@ function ofStatefulSet(scope: Scope, set: Counted): Shortfall {
     for (const before of names.slice(0, gap)) {
       const trouble = ofPods(scope, set, [pods.get(before) as Pod]); // it lies before the gap
       if (trouble !== null)
-        return { ...trouble, rule: 'predecessor', values: { ...trouble.values, before, next: names[gap] ?? '' } };
+        return {
+          ...trouble,
+          rule: 'predecessor',
+          values: { ...trouble.values, before, next: names[gap] ?? '' },
+        };
     }
   return ofSet(scope, set);
 }
@@ -139,20 +211,31 @@ function ofStatefulSet(scope: Scope, set: Counted): Shortfall {
 function ofJob(scope: Scope, job: Counted): Shortfall {
   const { spec = {}, status = {} } = job;
   const pods = podsOf(scope, job);
-  const lastFailed = pods.filter((pod) => pod.status.phase === 'Failed').slice(-1).map((pod) => witness(pod, exitOf));
+  const lastFailed = pods
+    .filter((pod) => pod.status.phase === 'Failed')
+    .slice(-1)
+    .map((pod) => witness(pod, exitOf));
   const holds = (type: string) => conditionOf(job, type)?.status === 'True';
   if (holds('Complete')) return found('complete', conditional(job, 'Complete'));
   const end = ['Failed', 'FailureTarget'].find(holds);
   if (end !== undefined) return above(found('failed', conditional(job, end)), lastFailed);
   if (spec.suspend) return suspended(job);
-  if (spec.parallelism === 0) return found('suspended', witness(job, (one) => `spec.parallelism: ${one.spec?.parallelism}`));
+  if (spec.parallelism === 0)
+    return found(
+      'suspended',
+      witness(job, (one) => `spec.parallelism: ${one.spec?.parallelism}`),
+    );
   if ((spec.managedBy ?? JOB_CONTROLLER) !== JOB_CONTROLLER)
-    return found('managed', witness(job, () => `spec.managedBy: ${spec.managedBy}`));
+    return found(
+      'managed',
+      witness(job, () => `spec.managedBy: ${spec.managedBy}`),
+    );
   const active = pods.filter(isActive);
   const { completions, parallelism = 1 } = spec;
   const { succeeded = 0, failed = 0 } = status;
   // Without completions, the first success means that no further pod is made.
-  const left = completions === undefined ? (succeeded > 0 ? 0 : parallelism) : completions - succeeded;
+  const left =
+    completions === undefined ? (succeeded > 0 ? 0 : parallelism) : completions - succeeded;
   if (active.length < Math.min(parallelism, left)) {
     const obstacle = unmade(scope, job);
     if (obstacle !== null) return obstacle;
@@ -164,7 +247,9 @@ function ofJob(scope: Scope, job: Counted): Shortfall {
   }
   return (
     ofPods(scope, job, active.length > 0 ? active : pods.filter((pod) => !hasEnded(pod))) ??
-    (active.length > 0 ? found('running', witness(job), { active: active.length }) : unattended(scope, job))
+    (active.length > 0
+      ? found('running', witness(job), { active: active.length })
+      : unattended(scope, job))
   );
 }
 const JOB_CONTROLLER = 'kubernetes.io/job-controller';
@@ -176,17 +261,22 @@ function ofCronJob(scope: Scope, cron: Counted): Shortfall {
   const { retryAt } = scope.workOn(cron);
   const said = scope.eventsOf(cron).at(-1);
   const own = witness(cron, ({ spec }) => `spec.schedule: ${spec?.schedule}`);
-  if (said?.reason === 'MissSchedule') return { ...found('missed', { ...own, event: said }), retryAt };
+  if (said?.reason === 'MissSchedule')
+    return { ...found('missed', { ...own, event: said }), retryAt };
   const job = scope.childrenOf(cron, 'Job').at(-1);
   const inner = job && shortfallOf(scope, job);
-  if (inner === undefined || inner.cause === 'complete') return { ...found('notDue', own), retryAt };
+  if (inner === undefined || inner.cause === 'complete')
+    return { ...found('notDue', own), retryAt };
   return said?.reason === 'JobAlreadyActive'
     ? { ...below([{ ...own, event: said }], inner), rule: 'forbidden' }
     : below([own], inner);
 }
 
 function suspended(owner: Counted): Shortfall {
-  return found('suspended', witness(owner, ({ spec }) => `spec.suspend: ${spec?.suspend}`));
+  return found(
+    'suspended',
+    witness(owner, ({ spec }) => `spec.suspend: ${spec?.suspend}`),
+  );
 }
 
 /** What keeps an owner from making what it lacks; null = nothing is known to. */
@@ -201,7 +291,8 @@ function unmade(scope: Scope, owner: Counted): Shortfall | null {
   // After 25 Events about one object the next ones are dropped.
   const isTold = event !== undefined && refuserIn(event.message).join() === [cause, by].join();
   const own = isTold ? { ...witness(owner), event } : witness(owner, () => refusal);
-  const quota = cause === 'quota' ? scope.get(`resourcequota/${owner.metadata.namespace}/${by}`) : undefined;
+  const quota =
+    cause === 'quota' ? scope.get(`resourcequota/${owner.metadata.namespace}/${by}`) : undefined;
   return { ...above(found(cause, own, { by }), quota ? [witness(quota, usageOf)] : []), retryAt };
 }
 
@@ -213,28 +304,44 @@ function refuserIn(message: string): readonly [Cause, name: string] {
 
 /** As `kubectl get quota` prints it. */
 function usageOf({ spec, status }: Counted): string {
-  return Object.entries(spec?.hard ?? {}).map(([name, hard]) => `${name}: ${status?.used?.[name] ?? 0}/${hard}`).join(', ');
+  return Object.entries(spec?.hard ?? {})
+    .map(([name, hard]) => `${name}: ${status?.used?.[name] ?? 0}/${hard}`)
+    .join(', ');
 }
 
 /** It is its controller's turn. */
 function unattended(scope: Scope, owner: Counted): Shortfall {
   const { absence, controller, error, retryAt } = scope.workOn(owner);
   if (absence === null && error !== '')
-    return { ...found('syncFails', witness(owner, () => error), { controller }), retryAt };
+    return {
+      ...found(
+        'syncFails',
+        witness(owner, () => error),
+        { controller },
+      ),
+      retryAt,
+    };
   return found(absence ?? 'behind', witness(owner), { controller });
 }
 
 /** null = all of them are available. */
 function ofPods(scope: Scope, owner: Counted, pods: readonly Pod[]): Shortfall | null {
   const all = pods
-    .filter((pod) => !isActive(pod) || untilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0)
+    .filter(
+      (pod) => !isActive(pod) || untilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0,
+    )
     .map((pod) => ({ id: idOf(pod), why: ofPod(scope, pod) }));
   const kinds = OF_PODS.flatMap((cause) => {
     const alike = all.filter(({ why }) => why.cause === cause);
     return alike.slice(0, 1).map((one) => ({ ...one, count: alike.length }));
   });
   if (kinds[0] === undefined) return null;
-  const troubles = kinds.map(({ id, count, why: { cause, values } }) => ({ id, count, cause, values }));
+  const troubles = kinds.map(({ id, count, why: { cause, values } }) => ({
+    id,
+    count,
+    cause,
+    values,
+  }));
   return { ...below([witness(owner)], kinds[0].why), troubles };
 }
 
@@ -242,20 +349,30 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   const { nodeName = '', readinessGates = [] } = pod.spec;
   const node = scope.get<Node>(`node/${nodeName}`);
   const events = scope.eventsOf(pod);
-  const last = (pattern: RegExp) => events.findLast(({ reason, message }) => pattern.test(`${reason} ${message}`));
-  const told = (cause: Cause, event?: KubeEvent, says?: (one: Pod) => string) => found(cause, { ...witness(pod, says), event }, { node: nodeName });
+  const last = (pattern: RegExp) =>
+    events.findLast(({ reason, message }) => pattern.test(`${reason} ${message}`));
+  const told = (cause: Cause, event?: KubeEvent, says?: (one: Pod) => string) =>
+    found(cause, { ...witness(pod, says), event }, { node: nodeName });
   if (nodeName !== '' && !(node && isReady(node) && scope.isTended(nodeName)))
     return above(told('nodeSilent'), node ? [conditional(node, 'Ready')] : []);
-  if (!isActive(pod)) return told('ending', last(/^Killing/), ({ metadata }) => (metadata.finalizers ?? []).join(', '));
+  if (!isActive(pod))
+    return told('ending', last(/^Killing/), ({ metadata }) =>
+      (metadata.finalizers ?? []).join(', '),
+    );
   if (nodeName === '') return ofUnplaced(scope, pod);
   if (isReady(pod)) return told('warming');
   const waits = waitingOf(pod);
   if (/^\w*Image/.test(waits)) return told('image', last(/^Failed Failed to pull/), waitingOf);
   if (/^CreateContainer/.test(waits)) return told('config', undefined, waitingOf);
   const unready = unreadyOf(pod);
-  if (unready.some(({ state, lastState }) => state.terminated ?? (state.waiting && lastState.terminated))) {
+  if (
+    unready.some(
+      ({ state, lastState }) => state.terminated ?? (state.waiting && lastState.terminated),
+    )
+  ) {
     if (exitOf(pod).includes('OOMKilled')) return told('outOfMemory', last(/^BackOff/), exitOf);
-    if (last(/^Killing .* failed \w+ probe/)) return told('killedByProbe', last(/^Unhealthy (Liveness|Startup)/), exitOf);
+    if (last(/^Killing .* failed \w+ probe/))
+      return told('killedByProbe', last(/^Unhealthy (Liveness|Startup)/), exitOf);
     return told('crashes', last(/^BackOff/), exitOf);
   }
   const probe = last(/^Unhealthy/);
@@ -274,9 +391,14 @@ function ofUnplaced(scope: Scope, pod: Pod): Shortfall {
   for (const { key, name: by } of claimsOf(pod)) {
     const claim = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
     if (claim === undefined) return found('claimMissing', own, { by });
-    const isBlamed = verdict === undefined ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node'] : /volume/i.test(verdict.message ?? '');
+    const isBlamed =
+      verdict === undefined
+        ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
+        : /volume/i.test(verdict.message ?? '');
     if (claim.status?.phase === 'Bound' || !isBlamed) continue;
-    return above(found('claimUnbound', own, { by }), [{ ...witness(claim), event: scope.eventsOf(claim).at(-1) }]);
+    return above(found('claimUnbound', own, { by }), [
+      { ...witness(claim), event: scope.eventsOf(claim).at(-1) },
+    ]);
   }
   const isRefused = verdict?.status === 'False' && verdict.reason !== 'SchedulingGated';
   return found(isRefused ? 'unschedulable' : 'unjudged', own, { by: pod.spec.schedulerName ?? '' });
@@ -284,7 +406,8 @@ function ofUnplaced(scope: Scope, pod: Pod): Shortfall {
 
 function unreadyOf({ status, spec }: Pod) {
   return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].filter(
-    ({ ready, state }) => !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
+    ({ ready, state }) =>
+      !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
   );
 }
 
@@ -295,7 +418,9 @@ function waitingOf(pod: Pod): string {
 
 /** In the words of `kubectl describe`. */
 function exitOf(pod: Pod): string {
-  const [end] = unreadyOf(pod).flatMap(({ state, lastState }) => state.terminated ?? lastState.terminated ?? []);
+  const [end] = unreadyOf(pod).flatMap(
+    ({ state, lastState }) => state.terminated ?? lastState.terminated ?? [],
+  );
   return pod.status.message ?? (end ? `Reason: ${end.reason}, Exit Code: ${end.exitCode}` : '');
 }
 
@@ -315,7 +440,10 @@ function conditionOf(object: KubeObject, type: string): Condition | undefined {
   return (object as Counted).status?.conditions?.find((one) => one.type === type);
 }
 
-function witness<O extends KubeObject>(object: O, says: (version: O) => string = () => ''): Witness {
+function witness<O extends KubeObject>(
+  object: O,
+  says: (version: O) => string = () => '',
+): Witness {
   return { object, says };
 }
 

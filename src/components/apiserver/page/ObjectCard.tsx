@@ -4,14 +4,18 @@ import { select } from '../../../store/store';
 import { useIsStill, useObject } from '../../../ui/asking';
 import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
 import { useSay } from '../../../ui/i18n';
+import { part } from '../../../ui/later';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import type { KubeletView } from '../../kubelet/types';
 import type { ViewObject } from '../../list';
 import { unmodelledOf } from '../../unmodelled';
 import type { ObjectAnswer, SaidEvent } from '../inquiries';
+import { WORKLOAD } from '../names';
 import type { PodView, WorkloadView } from '../objects';
 import { type ObjectTexts, texts } from './objectTexts';
+
+const WhyShort = part(() => import('../../controllers/page/WhyShort'));
 
 /** What stands in a column and says nothing. */
 const NOTHING = ['', '<none>', '<unset>', 'N/A'];
@@ -48,6 +52,7 @@ export default function ObjectCard({ id }: { id: string }) {
         name={id.replace(/^custom\/[^/]+\//, '').replace(/^\w+/, (kind) => SHORT[kind] ?? kind)}
         sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
       />
+      {WORKLOAD.test(id) && <WhyShort id={id} />}
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}

@@ -29,7 +29,12 @@ export default function WhyShort({ id }: { readonly id: string }) {
                 {type} <b>{gist}</b>
               </span>
               {since !== null && (
-                <button type="button" className="link mono" aria-label={say.goTo(printTime(since.at), name)} onClick={() => goTo(since.event)}>
+                <button
+                  type="button"
+                  className="link mono"
+                  aria-label={say.goTo(printTime(since.at), name)}
+                  onClick={() => goTo(since.event)}
+                >
                   {printTime(since.at)}
                 </button>
               )}
@@ -48,7 +53,11 @@ export default function WhyShort({ id }: { readonly id: string }) {
         return (
           <p key={one.cause}>
             {i > 0 && (
-              <button type="button" className="link" onClick={() => select(store, { kind: 'entity', id: one.id })}>
+              <button
+                type="button"
+                className="link"
+                onClick={() => select(store, { kind: 'entity', id: one.id })}
+              >
                 {sentenceOf(one, say)}
               </button>
             )}{' '}

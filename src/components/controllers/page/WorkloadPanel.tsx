@@ -6,10 +6,11 @@ import { changeView, select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
 import { drawMarks } from '../../../ui/marks';
+import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { attrs, layer } from '../../../ui/svg';
 import type { PanelProps } from '../../panel';
-import { type CourseMarks, layoutCourse } from './courseLayout';
+import { type CourseMarks, layoutCourse, type SumRow, scalingRows } from './courseLayout';
 import { sentenceOf, texts } from './courseTexts';
 
 /** The column of sums with its gap, and the lines above and below the drawing. */
@@ -20,14 +21,16 @@ const LINES = 76;
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const say = texts[useOrreryState(({ view }) => view.lang)];
-  const selected = useOrreryState(({ selection }) => (selection?.kind === 'entity' ? selection.id : ''));
+  const selected = useOrreryState(({ selection }) =>
+    selection?.kind === 'entity' ? selection.id : '',
+  );
   const [clicked, setClicked] = useState<string | null>(null);
   // It stays while one looks at a node or an event.
   const shown = useRef('');
   const course = useAsked('workloadCourse', { ids: [selected, shown.current] }, side);
   if (course === undefined) return <div data-busy />;
   if (course === null) return <p className="course">{say.empty}</p>;
-  const { why, choices, sums } = course;
+  const { why, choices, sums, scaling } = course;
   shown.current = why.id;
   const isWide = size.width >= 640;
   const scale = isWide && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
@@ -36,7 +39,9 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
     height: Math.floor((isWide ? Math.max(180, size.height - LINES) : 320) / scale),
   };
   const drawn = layoutCourse(course, instant.at, paper, say);
-  const marks = drawn.marks.map((mark) => (mark.is?.entity === selected && selected !== why.id ? { ...mark, look: 'plain chosen' } : mark));
+  const marks = drawn.marks.map((mark) =>
+    mark.is?.entity === selected && selected !== why.id ? { ...mark, look: 'plain chosen' } : mark,
+  );
   function pick(id: string | null): void {
     setClicked(id);
     if (id?.includes('/')) select(store, { kind: 'entity', id });
@@ -46,9 +51,16 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
     changeView(store, { inspectorOpen: true });
   }
   return (
-    <div className={isWide ? 'course wide' : 'course'} style={variant === 'article' ? undefined : { height: size.height }}>
+    <div
+      className={isWide ? 'course wide' : 'course'}
+      style={variant === 'article' ? undefined : { height: size.height }}
+    >
       <header>
-        <select aria-label={say.workload} value={why.id} onChange={({ target }) => pick(target.value)}>
+        <select
+          aria-label={say.workload}
+          value={why.id}
+          onChange={({ target }) => pick(target.value)}
+        >
           {choices.map((id) => (
             <option key={id} value={id}>
               {id.replace('/default/', '/')}
@@ -65,12 +77,37 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
         </p>
       </header>
       <div className="sheets live">
-        <Drawing className="course-drawing" caption={say.caption} marks={{ ...drawn, marks }} draw={drawCourse} scale={scale} onSelect={pick} />
+        <Drawing
+          className="course-drawing"
+          caption={say.caption}
+          marks={{ ...drawn, marks }}
+          draw={drawCourse}
+          scale={scale}
+          onSelect={pick}
+        />
         <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
       </div>
       <div className="course-sums">
+        {scaling !== null && (
+          <>
+            <button type="button" onClick={() => pick(scaling.id)}>
+              {say.looked(printTime(scaling.at))}
+            </button>
+            <Reckoning
+              rows={scalingRows(scaling, say)}
+              foot={`minReplicas: ${scaling.min}, maxReplicas: ${scaling.max}`}
+            />
+          </>
+        )}
         {sums.map(({ lines, fields }) => (
-          <Reckoning key={lines.at(-1)?.[0]} foot={fields} rows={lines.map(([term, number, sign = '']) => [say.terms[term], `${sign} ${number}`.replace('-', '−')])} />
+          <Reckoning
+            key={lines.at(-1)?.[0]}
+            foot={fields}
+            rows={lines.map(([term, number, sign = '']) => [
+              say.terms[term],
+              `${sign} ${number}`.replace('-', '−'),
+            ])}
+          />
         ))}
       </div>
     </div>
@@ -78,15 +115,21 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
 }
 
 /** As on paper: the result stands under a line. */
-function Reckoning({ rows, foot }: { readonly rows: readonly (readonly [string, string])[]; readonly foot: string }) {
+function Reckoning({ rows, foot }: { readonly rows: readonly SumRow[]; readonly foot: string }) {
   return (
     <table>
       {foot !== '' && <caption>{foot}</caption>}
       <tbody>
-        {rows.map(([name, value]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            <td>{value}</td>
+        {[...rows.entries()].map(([line, [name, value]]) => (
+          <tr key={line}>
+            {value === undefined ? (
+              <td colSpan={2}>{name}</td>
+            ) : (
+              <>
+                <th scope="row">{name}</th>
+                <td>{value}</td>
+              </>
+            )}
           </tr>
         ))}
       </tbody>

@@ -1,7 +1,8 @@
 import { timeTicks } from '../../../ui/axis';
 import { fitted, type Mark, widthOf, word } from '../../../ui/marks';
 import type { Size } from '../../panel';
-import type { Group, Level, Row, WorkloadCourse } from '../workloads';
+import type { Mean } from '../autoscaling';
+import type { Group, Level, Row, Scaling, WorkloadCourse } from '../workloads';
 import type { CourseTexts } from './courseTexts';
 
 /** A workload over time: how many pods between which bounds, and on the same axis the life of each. CSS pixels. */
@@ -26,7 +27,12 @@ const TOP = 14;
 const AXIS = 28;
 const BOUNDS = ['most', 'wanted', 'least'] as const;
 
-export function layoutCourse(course: WorkloadCourse, now: number, size: Size, say: CourseTexts): CourseMarks {
+export function layoutCourse(
+  course: WorkloadCourse,
+  now: number,
+  size: Size,
+  say: CourseTexts,
+): CourseMarks {
   const { levels, groups, why } = course;
   const left = size.width < 480 ? 116 : 152;
   const from = Math.min(now, levels[0]?.at ?? now);
@@ -36,7 +42,10 @@ export function layoutCourse(course: WorkloadCourse, now: number, size: Size, sa
   const span = size.width - left - 2;
   const xOf = (at: number) => left + (span * (Math.max(from, at) - from)) / (to - from);
   const needed = groups.reduce((all, { count }) => all + 1 + count, 0) * ROW;
-  const ground = Math.max(size.height * 0.33, Math.min(size.height * 0.5, size.height - AXIS - needed));
+  const ground = Math.max(
+    size.height * 0.33,
+    Math.min(size.height * 0.5, size.height - AXIS - needed),
+  );
   const sheet = { ...size, course, now, say, left, ground, xOf };
   const chart = chartOf(sheet);
   const ticks = timeTicks(from, to, ((to - from) * 64) / span)
@@ -52,7 +61,11 @@ export function layoutCourse(course: WorkloadCourse, now: number, size: Size, sa
     const width = xOf(retry) - xOf(now);
     marks.push({
       ...box('retry', 'vacant', xOf(now), ground - 24, width, 24),
-      words: fitted([`${say.nextTry} →`, '→'], [TYPE], width - 8, { x: width - 4, y: 12, look: 'right' }),
+      words: fitted([`${say.nextTry} →`, '→'], [TYPE], width - 8, {
+        x: width - 4,
+        y: 12,
+        look: 'right',
+      }),
       is: { entity: 'retry', label: say.meanings.retry },
     });
   }
@@ -60,7 +73,14 @@ export function layoutCourse(course: WorkloadCourse, now: number, size: Size, sa
 }
 
 function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
-  const top = Math.max(1, ...levels.flatMap(({ ready, unready, most = 0, wanted = 0 }) => [ready + unready, most, wanted]));
+  const top = Math.max(
+    1,
+    ...levels.flatMap(({ ready, unready, most = 0, wanted = 0 }) => [
+      ready + unready,
+      most,
+      wanted,
+    ]),
+  );
   const yOf = (count: number) => ground - ((ground - TOP) * count) / top;
   const stairs = (read: (level: Level) => number | undefined) =>
     levels
@@ -76,9 +96,17 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
   const paths = [
     { key: 'unready', d: `${stairs(({ ready, unready }) => ready + unready)}V${ground}H${left}Z` },
     { key: 'ready', d: `${stairs(({ ready }) => ready)}V${ground}H${left}Z` },
-    ...(['wanted', 'most', 'least'] as const).map((key) => ({ key, d: stairs((level) => level[key]) })),
+    ...(['wanted', 'most', 'least'] as const).map((key) => ({
+      key,
+      d: stairs((level) => level[key]),
+    })),
   ];
-  const named = (key: keyof CourseTexts['levels'], right: number, y: number, look: string): Mark => {
+  const named = (
+    key: keyof CourseTexts['levels'],
+    right: number,
+    y: number,
+    look: string,
+  ): Mark => {
     const text = say.levels[key](last[key] ?? 0);
     const width = Math.min(right, widthOf(text, TYPE) + 4);
     return {
@@ -98,14 +126,27 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
   }
   // Words stand between two lines, in the widest gap that their band has.
   const within = (low: number, high: number) => {
-    const cuts = [low, high, ...BOUNDS.map((key) => last[key] ?? low)].filter((count) => count >= low && count <= high).map(yOf).sort((a, b) => a - b);
-    const [widest] = cuts.map((at, i) => ({ at, gap: (cuts[i + 1] ?? at) - at })).sort((a, b) => b.gap - a.gap);
+    const cuts = [low, high, ...BOUNDS.map((key) => last[key] ?? low)]
+      .filter((count) => count >= low && count <= high)
+      .map(yOf)
+      .sort((a, b) => a - b);
+    const [widest] = cuts
+      .map((at, i) => ({ at, gap: (cuts[i + 1] ?? at) - at }))
+      .sort((a, b) => b.gap - a.gap);
     return widest && widest.gap >= 14 ? widest.at + widest.gap / 2 : Math.max(6, yOf(high) - 8);
   };
   const right = Math.max(left + 110, xOf(now) - 6);
   const readyY = last.ready > 0 ? within(0, last.ready) : ground + 8;
   if (last.ready > 0) marks.push(named('ready', right, readyY, ''));
-  if (last.unready > 0) marks.push(named('unready', right, Math.min(readyY - 16, within(last.ready, last.ready + last.unready)), ''));
+  if (last.unready > 0)
+    marks.push(
+      named(
+        'unready',
+        right,
+        Math.min(readyY - 16, within(last.ready, last.ready + last.unready)),
+        '',
+      ),
+    );
   return { paths, marks };
 }
 
@@ -127,16 +168,31 @@ function listOf(sheet: Sheet): Mark[] {
   let y = ground + AXIS;
   return groups.flatMap((group) => {
     const rows = group.rows.slice(0, seats.get(group)).sort((a, b) => a.order - b.order);
-    const marks = [headOf(sheet, group, group.count - rows.length, y), ...rows.flatMap((row, i) => rowOf(sheet, row, y + (i + 1) * ROW))];
+    const marks = [
+      headOf(sheet, group, group.count - rows.length, y),
+      ...rows.flatMap((row, i) => rowOf(sheet, row, y + (i + 1) * ROW)),
+    ];
     y += (rows.length + 1) * ROW;
     return marks.map((mark) => ({ ...mark, key: `${group.id} ${mark.key}` }));
   });
 }
 
-function headOf({ width, left, say }: Sheet, { id, name, type, gist, tally }: Group, hidden: number, y: number): Mark {
+function headOf(
+  { width, left, say }: Sheet,
+  { id, name, type, gist, tally }: Group,
+  hidden: number,
+  y: number,
+): Mark {
   const head = `${type} ${gist}`;
   const counts = tally.map(([status, count]) => `${count} ${status}`).join(', ');
-  const told = hidden === 0 ? [head] : [[head, counts, say.more(hidden)].filter(Boolean).join(' · '), `${head} · ${say.more(hidden)}`, head];
+  const told =
+    hidden === 0
+      ? [head]
+      : [
+          [head, counts, say.more(hidden)].filter(Boolean).join(' · '),
+          `${head} · ${say.more(hidden)}`,
+          head,
+        ];
   return {
     ...box(id, 'plain', 0, y, width, ROW),
     words: [
@@ -147,17 +203,35 @@ function headOf({ width, left, say }: Sheet, { id, name, type, gist, tally }: Gr
   };
 }
 
-function rowOf({ width, left, now, xOf, say }: Sheet, { id, name, gist, note, spans }: Row, y: number): Mark[] {
+function rowOf(
+  { course, width, left, now, xOf, say }: Sheet,
+  { id, name, gist, note, spans }: Row,
+  y: number,
+): Mark[] {
   const bars = spans.flatMap(({ at, state }, i) =>
-    state === 'over' ? [] : box(`${id} ${i}`, `life ${state}`, xOf(at), y + 3, Math.max(1, xOf(spans[i + 1]?.at ?? now) - xOf(at)), ROW - 6),
+    state === 'over'
+      ? []
+      : box(
+          `${id} ${i}`,
+          `life ${state}`,
+          xOf(at),
+          y + 3,
+          Math.max(1, xOf(spans[i + 1]?.at ?? now) - xOf(at)),
+          ROW - 6,
+        ),
   );
   const state = spans.at(-1)?.state;
-  const parts = [state === 'ready' ? '' : gist, note === null ? '' : say.notes[note]].filter(Boolean);
+  const parts = [
+    state === 'ready' ? '' : gist,
+    note === null ? '' : say.notes[note],
+    ...sampleOf(course.scaling, name, say),
+  ].filter(Boolean);
   const wordings = [parts.join(', '), ...parts];
   const { x = left - 6, width: length = 0 } = bars.at(-1) ?? {};
   const start = bars[0]?.x ?? left;
   const longest = bars.toSorted((a, b) => b.width - a.width)[0] ?? { x, width: 0 };
-  const at = (from: number, room: number, look: string) => fitted(wordings, [TYPE], room - 12, { x: from, y: ROW / 2, look });
+  const at = (from: number, room: number, look: string) =>
+    fitted(wordings, [TYPE], room - 12, { x: from, y: ROW / 2, look });
   // Behind its bar, else in it, else before it.
   const said = [
     ...at(x + length + 6, width - x - length, 'quiet'),
@@ -175,6 +249,63 @@ function rowOf({ width, left, now, xOf, say }: Sheet, { id, name, gist, note, sp
       is: { entity: id, label: `${name}: ${wordings[0] || gist}` },
     },
   ];
+}
+
+function sampleOf(scaling: Scaling | null, pod: string, say: CourseTexts): string[] {
+  const { pods = [], resource = '' } = scaling?.averages[0] ?? {};
+  return pods
+    .filter(({ name }) => name === pod)
+    .flatMap(({ standing, used, assumed }) => [
+      say.standings[standing],
+      standing === 'counted' ? amountOf(used ?? 0, resource) : '',
+      assumed === null ? '' : say.assumed(amountOf(assumed, resource)),
+    ]);
+}
+
+/** Of thousandths. */
+function amountOf(amount: number, resource: string): string {
+  return resource === 'memory' ? `${Math.round(amount / 1000 / 2 ** 20)}Mi` : `${amount}m`;
+}
+
+/** Words, and what they come to. */
+export type SumRow = readonly [string, string?];
+
+/** An autoscaler's arithmetic from the top down: who counts, the mean, the size, and what tempers it. */
+export function scalingRows(
+  { averages, proposed, stabilized, limit, current, desired }: Scaling,
+  say: CourseTexts,
+): SumRow[] {
+  const rows: SumRow[] = [];
+  for (const {
+    resource,
+    isPercent,
+    target,
+    tally,
+    first,
+    second,
+    verdict,
+    replicas,
+    error,
+  } of averages) {
+    const printed = (value: number) => (isPercent ? `${value}%` : amountOf(value, resource));
+    const mean = ({ used, requested, pods, value }: Mean): SumRow => [
+      `${resource} ${amountOf(used, resource)} ÷ ${isPercent ? amountOf(requested, resource) : pods}`,
+      printed(value),
+    ];
+    rows.push(...tally.map(([standing, count]): SumRow => [say.standings[standing], `${count}`]));
+    if (first !== null) rows.push(mean(first));
+    if (second !== null) rows.push([say.again], mean(second));
+    const last = second ?? first;
+    if (last === null || verdict === 'failed') rows.push([error]);
+    else
+      rows.push(
+        [`${printed(last.value)} ÷ ${say.target} ${printed(target)}`, last.ratio.toFixed(2)],
+        [verdict === 'scaled' ? say.times(last.pods) : say[verdict], `${replicas}`],
+      );
+  }
+  if (stabilized !== proposed) rows.push([say.stabilized, `${stabilized}`]);
+  if (limit !== '') rows.push([limit, `${desired}`]);
+  return [...rows, [say.desired, current === desired ? `${desired}` : `${current} → ${desired}`]];
 }
 
 function tail(name: string, width: number): string {

@@ -50,7 +50,8 @@ export const workload = panel({
   asked: {
     open: { en: 'Show a workload over time', ko: '워크로드의 경과 보기' },
     close: { en: 'Close the workload view', ko: '워크로드 보기 닫기' },
-    words: 'rollout maxSurge maxUnavailable partition backoffLimit hpa autoscaler 롤아웃 오토스케일러',
+    words:
+      'rollout maxSurge maxUnavailable partition backoffLimit hpa autoscaler 롤아웃 오토스케일러',
   },
   load: () => import('./WorkloadPanel'),
 });

@@ -1,3 +1,4 @@
+import { limitsOf } from '../../../kube/fenceposts';
 import type { PodView, WorkloadView } from '../../apiserver/objects';
 import type { FigureProps } from '../../panel';
 import {
@@ -69,8 +70,8 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
   const named = naming(selection);
   const isSmall = size.width < PHONE;
   const wanted = deployment?.wanted ?? 0;
-  const most = wanted + shareOf(deployment?.update.surge ?? '0', wanted, Math.ceil);
-  const least = wanted - shareOf(deployment?.update.unavailable ?? '0', wanted, Math.floor);
+  const { surge, unavailable } = deployment?.update ?? { surge: 0, unavailable: 0 };
+  const { most, least } = limitsOf({ maxSurge: surge, maxUnavailable: unavailable }, wanted);
   const gap = 8;
   const side = Math.min(64, (room.height - (isSmall ? 64 : 144)) / Math.max(1, most) - gap);
   const x = room.x + room.width * (isSmall ? 0.46 : 0.56) - side / 2;
@@ -111,7 +112,6 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
             textY: topOf(count) + 7,
           },
         ];
-  const { surge, unavailable } = deployment?.update ?? { surge: '0', unavailable: '0' };
   const ready = pile.filter(({ isReady }) => isReady).length;
   const place = { x, side, versions, newest, isSmall, named, middle: topOf(most / 2) };
   const own = setsOf(input, place);
@@ -159,11 +159,6 @@ function sumOf(
 
 /** From the Deployment's box down to its own words, past its ReplicaSets. */
 const SAID = 160;
-
-/** `25%` of something, or a number. */
-function shareOf(text: string, all: number, round: (value: number) => number): number {
-  return text.endsWith('%') ? round((Number(text.slice(0, -1)) * all) / 100) : Number(text);
-}
 
 /** What is ready first, the old before the new; what ends is not counted and not drawn. */
 function piled({ pods }: RolloutInput, newest: string): readonly PodView[] {

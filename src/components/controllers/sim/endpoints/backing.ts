@@ -20,8 +20,7 @@ export interface Records<W> {
   readonly written: SortedMap<W>;
 }
 
-interface Publisher<W>
-  extends Omit<Controller<Records<W>>, 'retries' | 'memory' | 'sync'> {
+interface Publisher<W> extends Omit<Controller<Records<W>>, 'retries' | 'memory' | 'sync'> {
   publish(job: Job<Records<W>>, service: Service, pods: readonly Pod[]): Sync;
   /** When the Service has gone; absent = that is left to the garbage collector. */
   withdraw?(key: string): Sync;

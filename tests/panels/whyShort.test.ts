@@ -1,0 +1,257 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { layoutCourse, scalingRows } from '../../src/components/controllers/page/courseLayout';
+import { sentenceOf, texts } from '../../src/components/controllers/page/courseTexts';
+import { whyShort, workloadCourse } from '../../src/components/controllers/workloads';
+import { readDocument } from '../../src/scenario/read';
+import { told } from '../scenario/shipped';
+
+const EXAMPLE = parse(readFileSync('docs/workloads.yaml', 'utf8'));
+
+/** Workloads are named `job/migrate`. */
+function run(changes: object) {
+  const read = readDocument({ ...EXAMPLE, ...changes });
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+  const history = () => told(read.scenario, 1).history;
+  const moment = (seconds: number) => {
+    const step = history().stepAt(seconds * 1e6);
+    return { history: history(), step, at: seconds * 1e6, world: history().worldAt(step) };
+  };
+  const idOf = (name: string) => name.replace('/', '/default/');
+  const why = (name: string, at: number) =>
+    whyShort(moment(at), { id: idOf(name) }) ?? expect.fail(`no ${name}`);
+  return {
+    why,
+    course: (name: string, at: number) =>
+      workloadCourse(moment(at), { ids: [idOf(name)] }) ?? expect.fail('no workload'),
+    check(name: string, at: number, cause: string, chain: string, words: string) {
+      const found = why(name, at);
+      expect([found.rule, found.cause].join(' ').trim()).toBe(cause);
+      expect(
+        found.links
+          .slice(1)
+          .map(({ type }) => type)
+          .join(' '),
+      ).toBe(chain);
+      expect(found.links.flatMap(({ lines }) => lines).join('\n')).toContain(words);
+      for (const { since } of found.links) expect(since?.at).toBeLessThanOrEqual(at * 1e6);
+      for (const { causes } of [texts.en, texts.ko])
+        for (const [, value = ''] of causes[found.cause].matchAll(/\{\{(\w+)/g))
+          expect(found.values[value]).toBeTruthy();
+    },
+  };
+}
+
+function sumsOf({ sums }: ReturnType<ReturnType<typeof run>['course']>) {
+  return Object.fromEntries(sums.flatMap(({ lines }) => lines));
+}
+
+describe('the example of the docs', () => {
+  const { check, why, course } = run({});
+
+  // biome-ignore format: a table
+  test.each([
+    ['deployment/web', 19, 'whole', '', 'NewReplicaSetAvailable'],
+    ['deployment/web', 20.5, 'rolling starting', 'ReplicaSet Pod', 'is progressing'],
+    ['deployment/web', 69, 'rolling probe', 'ReplicaSet Pod', 'Readiness probe failed'],
+    ['statefulset/db', 69, 'predecessor claimUnbound', 'Pod PersistentVolumeClaim', 'no persistent volumes available'],
+    ['daemonset/agent', 69, 'image', 'Pod', 'Failed to pull image "agent:1"'],
+    ['replicaset/large', 69, 'unschedulable', 'Pod', '2 Insufficient cpu'],
+    ['replicationcontroller/legacy', 45, 'crashes', 'Pod', 'Exit Code: 1'],
+    ['job/migrate', 69, 'backOff', 'Pod', 'status.failed: 3'],
+    ['cronjob/report', 45, 'notDue', '', '* * * * *'],
+  ])('%s at %d s: %s', check);
+
+  test('the sentence names the rule and its cause', () => {
+    expect(sentenceOf(why('statefulset/db', 69), texts.en)).toBe(
+      'Pod db-1 is made only when db-0 is ready, and pod db-0 waits for its claim data-db-0, which has no volume.',
+    );
+  });
+
+  test('a stuck update has both sums at zero, and has never left its bounds', () => {
+    const web = course('deployment/web', 69);
+    expect(sumsOf(web)).toEqual({
+      available: 3,
+      mustStay: 3,
+      mayGo: 0,
+      most: 5,
+      there: 5,
+      mayCome: 0,
+    });
+    expect(web.levels.at(-1)).toMatchObject({ ready: 3, unready: 2, least: 3, wanted: 4, most: 5 });
+    expect(Math.max(...web.levels.map(({ ready, unready }) => ready + unready))).toBe(5);
+    expect(web.groups.map(({ count }) => count)).toEqual([4, 2]);
+    expect(course(`pod/${web.groups[1]?.rows[0]?.name}`, 69).why.id).toBe(web.why.id);
+    expect(course('deployment/web', 19).groups).toHaveLength(1);
+  });
+
+  test('a Job makes its next pod when it was said to', () => {
+    const early = course('job/migrate', 35);
+    expect(sumsOf(early)).toMatchObject({ toSucceed: 1, failed: 2, mayFail: 4 });
+    const third = course('job/migrate', 69).groups[0]?.rows.find(({ order }) => order === 2);
+    expect((third?.spans[0]?.at ?? 0) / 1e6).toBeCloseTo((early.why.retryAt ?? -1e6) / 1e6, 0);
+  });
+
+  test('the autoscaler says who is in its average', () => {
+    const { scaling } = course('horizontalpodautoscaler/api', 69);
+    expect(
+      scalingRows(scaling ?? expect.fail('it has not looked'), texts.en).map((row) =>
+        row.join(' '),
+      ),
+    ).toEqual([]);
+  });
+
+  test.each([358, 780])('thousands of pods stay apart and within %d pixels', (width) => {
+    const web = course('deployment/web', 69);
+    const levels = [{ at: 0, ready: 1_999, unready: 2, least: 1_999, wanted: 2_000, most: 2_001 }];
+    const groups = web.groups.map((group) => ({
+      ...group,
+      count: 1_000,
+      rows: Array(4).fill(group.rows).flat(),
+    }));
+    const { marks } = layoutCourse(
+      { ...web, levels, groups },
+      69e6,
+      { width, height: 300 },
+      texts.ko,
+    );
+    const named = marks.filter(({ is }) => is);
+    for (const a of named) {
+      expect(a.y + a.height).toBeLessThanOrEqual(300);
+      const over = named.filter(
+        (b) =>
+          a.x < b.x + b.width &&
+          b.x < a.x + a.width &&
+          a.y + 1 < b.y + b.height &&
+          b.y + 1 < a.y + a.height,
+      );
+      expect(over).toEqual([a]);
+    }
+  });
+});
+
+describe('further causes', () => {
+  function make(kind: string, name: string, spec = {}, pod = {}, container = {}) {
+    const isJob = kind === 'Job';
+    const template = {
+      metadata: { labels: { name } },
+      spec: {
+        containers: [{ name: 'app', image: 'shop:1', ...container }],
+        ...(isJob && { restartPolicy: 'Never' }),
+        ...pod,
+      },
+    };
+    const selector = isJob ? {} : { selector: { matchLabels: { name } } };
+    return {
+      apiVersion: isJob ? 'batch/v1' : 'apps/v1',
+      kind,
+      metadata: { name },
+      spec: { template, ...selector, ...spec },
+    };
+  }
+  const quota = (most: number) =>
+    parse(
+      `{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {requests.example.com/gpu: ${most}}}}`,
+    );
+  const hook =
+    parse(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: guard},
+    webhooks: [{name: guard.example.com, sideEffects: None, admissionReviewVersions: [v1], objectSelector: {matchLabels: {name: hooked}},
+      clientConfig: {service: {name: guard, namespace: default}},
+      rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}`);
+  const canary = (args: string[]) =>
+    make(
+      'StatefulSet',
+      'canary',
+      { replicas: 2, updateStrategy: { rollingUpdate: { partition: 1 } } },
+      { terminationGracePeriodSeconds: 1 },
+      { env: args.map((name) => ({ name })) },
+    );
+  const { check, why, course } = run({
+    until: '25s',
+    cluster: {
+      ...EXAMPLE.cluster,
+      nodes: [{ name: 'node-a', images: ['shop:1', 'broken:1'] }],
+      controllers: { flags: { controllers: '*,-daemonset' } },
+    },
+    objects: [
+      quota(0),
+      hook,
+      canary(['A']),
+      make('Deployment', 'paused', { paused: true }),
+      make('DaemonSet', 'off'),
+      make('Job', 'held', { suspend: true }),
+      make('Job', 'lost', { backoffLimit: 0 }, {}, { image: 'broken:1' }),
+      make('ReplicaSet', 'gated', {}, { schedulingGates: [{ name: 'a' }] }),
+      make('ReplicaSet', 'typo', {}, { schedulerName: 'typo' }),
+      make('ReplicaSet', 'slow', { minReadySeconds: 60 }),
+      make('ReplicaSet', 'env', {}, {}, { envFrom: [{ configMapRef: { name: 'none' } }] }),
+      make(
+        'ReplicaSet',
+        'mount',
+        {},
+        { volumes: [{ name: 'v', configMap: { name: 'none' } }] },
+        { volumeMounts: [{ name: 'v', mountPath: '/v' }] },
+      ),
+      make(
+        'ReplicaSet',
+        'claim',
+        {},
+        { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'none' } }] },
+      ),
+    ],
+    timeline: [
+      {
+        at: '13s',
+        do: 'apply',
+        objects: [
+          canary(['B']),
+          make('Deployment', 'gpu', {}, {}, { resources: { limits: { 'example.com/gpu': 1 } } }),
+          make('Deployment', 'hooked'),
+          make('Job', 'nobody', {}, { serviceAccountName: 'none' }),
+        ],
+      },
+      { at: '16s', do: 'apply', objects: [quota(1)] },
+      { at: '22s', do: 'crash', target: 'controller-manager' },
+      { at: '23s', do: 'apply', objects: [make('Deployment', 'late')] },
+      { at: '23s', do: 'kill', target: 'node-a' },
+    ],
+  });
+
+  // biome-ignore format: a table
+  test.each([
+    ['deployment/gpu', 15, 'quota', 'ReplicaSet ResourceQuota', 'FailedCreate: Error creating: pods "gpu-'],
+    // The refusal is still among its Events.
+    ['deployment/gpu', 21, 'unschedulable', 'ReplicaSet Pod', 'Insufficient example.com/gpu'],
+    ['deployment/hooked', 21, 'webhook', 'ReplicaSet', 'failed calling webhook "guard.example.com"'],
+    ['job/nobody', 21, 'refused', '', 'serviceaccount "none" not found'],
+    ['deployment/paused', 21, 'paused', '', 'spec.paused: true'],
+    ['daemonset/off', 21, 'switchedOff', 'kube-controller-manager', '--controllers=*,-daemonset'],
+    ['job/held', 21, 'suspended', '', 'spec.suspend: true'],
+    ['job/lost', 21, 'failed', 'Pod', 'BackoffLimitExceeded'],
+    ['statefulset/canary', 21, 'partition', '', 'partition: 1'],
+    ['replicaset/gated', 21, 'gated', 'Pod', 'SchedulingGated'],
+    ['replicaset/typo', 21, 'unjudged', 'Pod', ''],
+    ['replicaset/slow', 21, 'warming', 'Pod', ''],
+    ['replicaset/env', 21, 'config', 'Pod', 'configmap "none" not found'],
+    ['replicaset/mount', 21, 'mount', 'Pod', 'FailedMount'],
+    ['replicaset/claim', 21, 'claimMissing', 'Pod', 'persistentvolumeclaim "none" not found'],
+    ['deployment/late', 24, 'noLeader', 'kube-controller-manager', 'holderIdentity: controller-manager_'],
+    ['replicaset/env', 24, 'nodeSilent', 'Pod Node', ''],
+  ])('%s at %d s: %s', check);
+
+  test('each link leads to the instant since which it is so', () => {
+    expect(
+      why('deployment/late', 24).links.map(({ since }) => Math.floor((since?.at ?? 0) / 1e6)),
+    ).toEqual([23, 22]);
+  });
+
+  test('a partition keeps the lower ordinals', () => {
+    const set = course('statefulset/canary', 21);
+    expect(sumsOf(set)).toMatchObject({ held: 1, updated: 1, toUpdate: 0 });
+    expect(set.groups[0]?.rows.map(({ name, note }) => `${name} ${note}`).sort()).toEqual([
+      'canary-0 held',
+      'canary-1 new',
+    ]);
+  });
+});
