@@ -7,6 +7,7 @@ import { useSay } from '../../../ui/i18n';
 import { part } from '../../../ui/later';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { Troubles } from '../../kubelet/page/Troubles';
 import type { KubeletView } from '../../kubelet/types';
 import type { ViewObject } from '../../list';
 import { unmodelledOf } from '../../unmodelled';
@@ -57,6 +58,8 @@ export default function ObjectCard({ id }: { id: string }) {
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
       {isPod(object) && <Containers pod={object} words={words} />}
+      {isPod(object) && <Troubles node={object.spec.nodeName ?? ''} pod={id} />}
+      {object?.kind === 'Node' && <Troubles node={object.metadata.name} />}
       {conditions.length > 0 && (
         <section>
           <h3>{words.conditions}</h3>
