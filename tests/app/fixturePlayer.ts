@@ -163,6 +163,8 @@ export class FixturePlayer implements Player {
         cast: { tokens: [], namespaces: [], users: [] },
       },
       auditLog: [],
+      whyShort: null,
+      workloadCourse: null,
       etcdReached: null,
       explain: null,
       notes: [],

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { workloadCourse } from '../../src/components/controllers/course';
 import { layoutCourse, scalingRows } from '../../src/components/controllers/page/courseLayout';
 import { sentenceOf, texts } from '../../src/components/controllers/page/courseTexts';
-import { whyShort, workloadCourse } from '../../src/components/controllers/workloads';
+import { whyShort } from '../../src/components/controllers/workloads';
 import { readDocument } from '../../src/scenario/read';
 import { told } from '../scenario/shipped';
 

@@ -1,9 +1,10 @@
 import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
+import { workloadCourse } from './course';
 import { type Chain, chainOf, makesPods } from './ownerChain';
 import { controllerOf } from './sim/owning';
-import { runAt, whyShort, workloadCourse } from './workloads';
+import { runAt, whyShort } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
 export interface OwnersView extends Chain {

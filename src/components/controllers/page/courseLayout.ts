@@ -2,7 +2,7 @@ import { timeTicks } from '../../../ui/axis';
 import { fitted, type Mark, widthOf, word } from '../../../ui/marks';
 import type { Size } from '../../panel';
 import type { Mean } from '../autoscaling';
-import type { Group, Level, Row, Scaling, WorkloadCourse } from '../workloads';
+import type { Group, Level, Row, Scaling, WorkloadCourse } from '../course';
 import type { CourseTexts } from './courseTexts';
 
 /** A workload over time: how many pods between which bounds, and on the same axis the life of each. CSS pixels. */
