@@ -6,6 +6,7 @@ import type { Recorder } from '../../kube/client/recorder';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type {
+  ContainerStatus,
   KubeObject,
   Labels,
   Lease,
@@ -125,6 +126,14 @@ export interface Asking {
   readonly every: Micros;
 }
 
+/** Work that comes from outside to the pods with a label: those that are ready share it evenly. */
+export interface Load {
+  readonly type: 'LOAD';
+  readonly namespace: string;
+  readonly label: string;
+  readonly milliCpu: number;
+}
+
 /** From one machine to another and back. Pods go by `default/web`. */
 export interface PodMessage {
   readonly type: 'PodQuestion' | 'PodAnswer';
@@ -150,7 +159,22 @@ export interface CpuUse {
   readonly wanted: number;
 }
 
+/** A file of /etc/kubernetes/manifests, and how its one container does. */
+export interface StaticPod {
+  readonly type: 'StaticPod';
+  readonly manifest: {
+    readonly metadata: {
+      readonly name: string;
+      readonly namespace: string;
+      readonly labels: object;
+    };
+    readonly spec: object;
+  };
+  readonly container: ContainerStatus;
+}
+
 export interface KubeletState extends ProcessState {
+  readonly staticPod?: StaticPod;
   readonly spec: KubeletSpec;
   readonly release: Release;
   /** Of the machine, and the first three numbers of its pods' addresses: `10.244.1`. */
@@ -160,6 +184,7 @@ export interface KubeletState extends ProcessState {
   readonly neighbours: readonly string[];
   readonly connection: Connection;
   readonly recorder: Recorder;
+  readonly loads?: readonly Load[];
   readonly machine: Machine;
   readonly startedAt: Micros;
   readonly node: NodeKeeping;

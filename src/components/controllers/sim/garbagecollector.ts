@@ -59,9 +59,12 @@ const ORPHAN = 'orphan';
 
 /** Owners that the cluster's own programs name; for all others it asks discovery. */
 const USUAL: Graph['mapped'] = {
+  'batch/v1/Job': { ...RESOURCES.jobs, isNamespaced: true },
   'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
   'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
   'v1/Service': { ...RESOURCES.services, isNamespaced: true },
+  'v1/ReplicationController': { ...RESOURCES.replicationcontrollers, isNamespaced: true },
+  'apps/v1/StatefulSet': { ...RESOURCES.statefulsets, isNamespaced: true },
   'apps/v1/ReplicaSet': { ...RESOURCES.replicasets, isNamespaced: true },
   'apps/v1/Deployment': { ...RESOURCES.deployments, isNamespaced: true },
   'apps/v1/DaemonSet': { ...RESOURCES.daemonsets, isNamespaced: true },
@@ -72,7 +75,7 @@ function mappingOf({ mapped }: Graph, { apiVersion, kind }: OwnerReference): Map
   return USUAL[name] ?? mapped[name];
 }
 
-/** The cache that controllers share, or else a monitor, which is one of its own: `jobs.v1.batch`. */
+/** The cache that controllers share, or else a monitor, which is one of its own: `roles.v1.rbac.authorization.k8s.io`. */
 function cacheFor({ apiVersion, resource }: Resource): string {
   const shared = RESOURCES[resource as Cache];
   if (shared?.apiVersion === apiVersion && shared.namespace === undefined) return resource;

@@ -71,6 +71,7 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   endpoints: ['endpoints-controller'],
   endpointslice: ['endpointslice-controller'],
   garbagecollector: ['garbage-collector-controller'],
+  job: ['job-controller'],
   namespace: ['namespace-controller'],
   // They were one until 1.29, and cases ask what becomes of the pods.
   'node-lifecycle': ['node-lifecycle-controller', 'taint-eviction-controller'],
@@ -80,6 +81,7 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   'pvc-protection': ['persistentvolumeclaim-protection-controller'],
   podgc: ['pod-garbage-collector-controller'],
   replicaset: ['replicaset-controller'],
+  statefulset: ['statefulset-controller'],
   serviceaccount: ['serviceaccount-controller'],
   'taint-eviction': ['taint-eviction-controller'],
 };
