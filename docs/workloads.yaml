@@ -9,6 +9,7 @@ until: 70s
 panels: [workload]
 cluster:
   nodes: 2
+  metrics: true
   etcd: { members: 1, heartbeat: 1s, election: 10s }
   images:
     shop:2: { ready: never }
