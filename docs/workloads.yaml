@@ -10,7 +10,7 @@ panels: [workload]
 cluster:
   nodes: 2
   metrics: true
-  etcd: { members: 1, heartbeat: 1s, election: 10s }
+  etcd: { members: 1 }
   images:
     shop:2: { ready: never }
     agent: { missing: true }

@@ -37,9 +37,10 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   placement: 'scheduler',
   pipeline: 'apiserver',
   gate: 'apiserver',
+workload: 'workload',
 };
 
-/** The kind of process that the first panel is all about, if there is one. */
+/** The kind of thing that the first panel is all about, if there is one. */
 export function useSubject(): string | undefined {
   return useOrreryState((state) => SUBJECTS[stagedPanels(state)[0]?.name ?? '']);
 }

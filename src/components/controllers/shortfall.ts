@@ -89,6 +89,8 @@ export interface Scope extends Family {
   readonly epoch: Micros;
   readonly now: Micros;
   isTended(node: string): boolean;
+/** Until when its controller last decided to wait; its key may come sooner, for other reasons. */
+backOffOf(job: KubeObject): Micros;
   workOn(object: KubeObject): {
     readonly controller: string;
     readonly absence: 'noLeader' | 'switchedOff' | null;
@@ -134,7 +136,7 @@ function ofDeployment(scope: Scope, deployment: Deployment): Shortfall {
       const pod = podsOf(scope, set).find((one) => !hasEnded(one) && !isActive(one));
       if (pod) return { ...below([own, witness(set)], ofPod(scope, pod)), rule: 'recreating' };
     }
-  if (newest === null) return unattended(scope, deployment);
+  if (newest === null) return unmade(scope, deployment) ?? unattended(scope, deployment);
   // With the new pods in order, old ones may still be unable to go.
   for (const set of [newest, ...old]) {
     const inner = shortfallOf(scope, set);
@@ -239,8 +241,8 @@ function ofJob(scope: Scope, job: Counted): Shortfall {
   if (active.length < Math.min(parallelism, left)) {
     const obstacle = unmade(scope, job);
     if (obstacle !== null) return obstacle;
-    const { retryAt } = scope.workOn(job);
-    if (failed > 0 && retryAt !== null) {
+    const retryAt = scope.backOffOf(job);
+if (failed > 0 && retryAt > scope.now) {
       const own = witness(job, (one) => `status.failed: ${one.status?.failed}`);
       return { ...above(found('backOff', own, { failed }), lastFailed), retryAt };
     }

@@ -93,8 +93,14 @@ export function runAt(moment: Moment): Run {
     .filter(([id]) => id.startsWith('controllers/'))
     .map(([, { state }]) => state as ControllersState);
   const leader = managers.find((one) => one.status === 'running' && isLeading(one));
-  return {
-    ...family,
+  function noted(reason: string, isMeant: (data: Note['data']) => boolean) {
+const isOwn = (note: Note) => note.reason === reason && isMeant(note.data);
+const id = lastNoted(history, step, reason, leader?.name ?? '', isOwn);
+const event = id === null ? undefined : history.event(id);
+return event && { at: event.at, data: event.notes.findLast(isOwn)?.data ?? {} };
+}
+return {
+...family,
     moment,
     managers,
     leader,
@@ -103,18 +109,18 @@ export function runAt(moment: Moment): Run {
     isTended: (node) =>
       (world.entities.get(`kubelet/${node}`)?.state as ProcessState | undefined)?.status ===
       'running',
-    workOn(object) {
+    backOffOf(job) {
+const decided = noted('jobBackOff', (data) => data.job === keyOf(job));
+return decided ? decided.at + Number(decided.data.wait) : 0;
+},
+workOn(object) {
       const [controller, key] = [`${object.kind.toLowerCase()}-controller`, keyOf(object)];
       const own = leader?.controllers[controller];
-      const isOwn = ({ reason, data }: Note) =>
-        reason === 'synced' && data.controller === controller && data.key === key;
-      const synced = lastNoted(history, step, 'synced', leader?.name ?? '', isOwn);
+const synced = noted('synced', (data) => data.controller === controller && data.key === key);
       return {
         controller,
         absence: leader === undefined ? 'noLeader' : own === undefined ? 'switchedOff' : null,
-        error: String(
-          (synced !== null && history.event(synced)?.notes.findLast(isOwn)?.data.error) || '',
-        ),
+error: String(synced?.data.error ?? ''),
         retryAt: own?.queue.delayed.find((one) => one.key === key)?.at ?? null,
       };
     },

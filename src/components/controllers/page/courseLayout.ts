@@ -223,6 +223,8 @@ function rowOf(
   const state = spans.at(-1)?.state;
   const parts = [
     state === 'ready' ? '' : gist,
+state === 'unready' && gist === 'Running' ? say.unready : '',
+course.scaling && (spans[0]?.at ?? 0) > course.scaling.at ? say.unseen : '',
     note === null ? '' : say.notes[note],
     ...sampleOf(course.scaling, name, say),
   ].filter(Boolean);
