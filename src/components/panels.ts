@@ -1,7 +1,18 @@
 import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
-import { owners, ownersPicture, replicas, rollout, workload } from './controllers/page/panels';
+import {
+  lanes,
+  managers,
+  managersPicture,
+  owners,
+  ownersPicture,
+  queue,
+  queuePicture,
+  replicas,
+  rollout,
+  workload,
+} from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
@@ -20,13 +31,16 @@ export const PANELS = [
   laboratory,
   store,
   latency,
+  workload,
   board,
   picture,
   pipeline,
+  lanes,
+  queuePicture,
+  managersPicture,
   stations,
   ownersPicture,
   copiesPicture,
-  workload,
 ] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];
@@ -39,6 +53,8 @@ export const FIGURES = [
   map,
   replicas,
   rollout,
+  queue,
+  managers,
   placement,
   owners,
   copies,

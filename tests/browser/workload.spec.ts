@@ -3,9 +3,18 @@ import { parse } from 'yaml';
 import { formatLink } from '../../src/link/link';
 import { expect, expectAccessible, open, test } from './support/test';
 
-test('"why 0/3" leads from the palette to the claim that knows, and to its instant', async ({ page }) => {
-  const document = { ...parse(readFileSync('docs/workloads.yaml', 'utf8')), until: '8s', timeline: [] };
-  await open(page, await formatLink({ route: { kind: 'custom', document }, view: { t: 7e6, lang: 'en' } }));
+test('"why 0/3" leads from the palette to the claim that knows, and to its instant', async ({
+  page,
+}) => {
+  const document = {
+    ...parse(readFileSync('docs/workloads.yaml', 'utf8')),
+    until: '8s',
+    timeline: [],
+  };
+  await open(
+    page,
+    await formatLink({ route: { kind: 'custom', document }, view: { t: 7e6, lang: 'en' } }),
+  );
   await page.keyboard.press('/');
   await page.locator('dialog input').fill('why 0/3');
   await page.getByRole('option', { name: /StatefulSet db/ }).click();

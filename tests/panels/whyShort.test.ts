@@ -91,9 +91,12 @@ describe('the example of the docs', () => {
     const early = course('job/migrate', 35);
     expect(sumsOf(early)).toMatchObject({ toSucceed: 1, failed: 2, mayFail: 4 });
     // Meanwhile its key comes and goes for other reasons.
-const promised = Array.from({ length: 22 }, (_, i) => why('job/migrate', 14 + i)).filter(({ values }) => values.failed === 2);
-for (const { retryAt } of promised) expect(Math.abs((retryAt ?? 0) - (early.why.retryAt ?? 0))).toBeLessThan(1e6);
-const third = course('job/migrate', 69).groups[0]?.rows.find(({ order }) => order === 2);
+    const promised = Array.from({ length: 22 }, (_, i) => why('job/migrate', 14 + i)).filter(
+      ({ values }) => values.failed === 2,
+    );
+    for (const { retryAt } of promised)
+      expect(Math.abs((retryAt ?? 0) - (early.why.retryAt ?? 0))).toBeLessThan(1e6);
+    const third = course('job/migrate', 69).groups[0]?.rows.find(({ order }) => order === 2);
     expect((third?.spans[0]?.at ?? 0) / 1e6).toBeCloseTo((early.why.retryAt ?? -1e6) / 1e6, 0);
   });
 

@@ -37,7 +37,7 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   placement: 'scheduler',
   pipeline: 'apiserver',
   gate: 'apiserver',
-workload: 'workload',
+  workload: 'workload',
 };
 
 /** The kind of thing that the first panel is all about, if there is one. */

@@ -2,6 +2,7 @@ import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
 import { workloadCourse } from './course';
+import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
 import { controllerOf } from './sim/owning';
 import { runAt, whyShort } from './workloads';
@@ -17,16 +18,24 @@ export interface OwnersView extends Chain {
 export const answers = {
   kinds: ['controllers'],
   questions: {
+    lanes: (moment, _ask: object) => lanesAt(moment),
     /** "Why 0/3?"; null = that is no workload, or it is not there. */
     whyShort,
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
   },
   scenery(moment, { figure }) {
-    const view = figure === 'owners' ? ownersAt(moment) : null;
-    return view === null ? [] : [['owners', view] as const];
+    const view = SCENERY[figure]?.(moment) ?? null;
+    return view === null ? [] : [[figure, view] as const];
   },
 } satisfies Answers;
+
+/** By the names of the figures. */
+const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
+  owners: ownersAt,
+  queue: queueAt,
+  managers: (moment) => managersAt(moment, ownersAt(moment)),
+};
 
 function ownersAt(moment: Moment): OwnersView | null {
   const run = runAt(moment);

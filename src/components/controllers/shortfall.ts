@@ -89,8 +89,8 @@ export interface Scope extends Family {
   readonly epoch: Micros;
   readonly now: Micros;
   isTended(node: string): boolean;
-/** Until when its controller last decided to wait; its key may come sooner, for other reasons. */
-backOffOf(job: KubeObject): Micros;
+  /** Until when its controller last decided to wait; its key may come sooner, for other reasons. */
+  backOffOf(job: KubeObject): Micros;
   workOn(object: KubeObject): {
     readonly controller: string;
     readonly absence: 'noLeader' | 'switchedOff' | null;
@@ -242,7 +242,7 @@ function ofJob(scope: Scope, job: Counted): Shortfall {
     const obstacle = unmade(scope, job);
     if (obstacle !== null) return obstacle;
     const retryAt = scope.backOffOf(job);
-if (failed > 0 && retryAt > scope.now) {
+    if (failed > 0 && retryAt > scope.now) {
       const own = witness(job, (one) => `status.failed: ${one.status?.failed}`);
       return { ...above(found('backOff', own, { failed }), lastFailed), retryAt };
     }

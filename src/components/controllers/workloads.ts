@@ -94,13 +94,13 @@ export function runAt(moment: Moment): Run {
     .map(([, { state }]) => state as ControllersState);
   const leader = managers.find((one) => one.status === 'running' && isLeading(one));
   function noted(reason: string, isMeant: (data: Note['data']) => boolean) {
-const isOwn = (note: Note) => note.reason === reason && isMeant(note.data);
-const id = lastNoted(history, step, reason, leader?.name ?? '', isOwn);
-const event = id === null ? undefined : history.event(id);
-return event && { at: event.at, data: event.notes.findLast(isOwn)?.data ?? {} };
-}
-return {
-...family,
+    const isOwn = (note: Note) => note.reason === reason && isMeant(note.data);
+    const id = lastNoted(history, step, reason, leader?.name ?? '', isOwn);
+    const event = id === null ? undefined : history.event(id);
+    return event && { at: event.at, data: event.notes.findLast(isOwn)?.data ?? {} };
+  }
+  return {
+    ...family,
     moment,
     managers,
     leader,
@@ -110,17 +110,17 @@ return {
       (world.entities.get(`kubelet/${node}`)?.state as ProcessState | undefined)?.status ===
       'running',
     backOffOf(job) {
-const decided = noted('jobBackOff', (data) => data.job === keyOf(job));
-return decided ? decided.at + Number(decided.data.wait) : 0;
-},
-workOn(object) {
+      const decided = noted('jobBackOff', (data) => data.job === keyOf(job));
+      return decided ? decided.at + Number(decided.data.wait) : 0;
+    },
+    workOn(object) {
       const [controller, key] = [`${object.kind.toLowerCase()}-controller`, keyOf(object)];
       const own = leader?.controllers[controller];
-const synced = noted('synced', (data) => data.controller === controller && data.key === key);
+      const synced = noted('synced', (data) => data.controller === controller && data.key === key);
       return {
         controller,
         absence: leader === undefined ? 'noLeader' : own === undefined ? 'switchedOff' : null,
-error: String(synced?.data.error ?? ''),
+        error: String(synced?.data.error ?? ''),
         retryAt: own?.queue.delayed.find((one) => one.key === key)?.at ?? null,
       };
     },
