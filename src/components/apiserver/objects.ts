@@ -1,5 +1,6 @@
 import { keyOf } from '../../kube/api';
 import type { Autoscaler } from '../../kube/autoscalers';
+import type { BatchJob, CronJob } from '../../kube/jobs';
 import type {
   CSINode,
   PersistentVolume,
@@ -96,6 +97,8 @@ type Listed =
   | PersistentVolume
   | DaemonSet
   | StorageClass
+  | BatchJob
+  | CronJob
   | StatefulSet
   | ReplicationController
   | Autoscaler
@@ -209,6 +212,12 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
       const { numberReady = 0, desiredNumberScheduled = 0 } = object.status ?? {};
       return [`${numberReady}/${desiredNumberScheduled}`, numberReady < desiredNumberScheduled];
     }
+    case 'Job': {
+      const { succeeded = 0, conditions } = object.status ?? {};
+      return [`${succeeded}/${object.spec.completions ?? 1}`, !isTrue(conditions, 'Complete')];
+    }
+    case 'CronJob':
+      return object.spec.suspend ? ['Suspended', true] : [object.spec.schedule];
     case 'StorageClass':
       return [object.volumeBindingMode ?? ''];
     case 'StatefulSet':
