@@ -46,12 +46,7 @@ timeline:
 moments:
   renews:
     when:
-      event:
-        &renewal {
-          type: ApiRequest,
-          from: controller-manager-1,
-          where: { resource: leases, verb: update },
-        }
+      event: &renewal { type: ApiRequest, from: controller-manager-1, where: { resource: leases, verb: update } }
       after: both
   again: { when: { event: *renewal, after: renews } }
   elected: { when: { event: { type: elected }, after: killed } }
@@ -104,8 +99,7 @@ lesson:
             ko: 리스가 끝나기 전에는 시작할 수 없어요.
         - text: { en: After some 15 to 20 seconds, ko: 15~20초쯤 뒤에 }
           if: { moment: made }
-          because:
-            { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
+          because: { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
         - text: { en: "Never: nobody saw it go", ko: "안 돼요, 아무도 못 봤으니까요" }
           because:
             en: Whoever takes over counts the pods anew.

@@ -101,12 +101,26 @@ describe('the example of the docs', () => {
   });
 
   test('the autoscaler says who is in its average', () => {
-    const { scaling } = course('horizontalpodautoscaler/api', 69);
-    expect(
-      scalingRows(scaling ?? expect.fail('it has not looked'), texts.en).map((row) =>
-        row.join(' '),
-      ),
-    ).toEqual([]);
+    const rowsAt = (at: number) =>
+      scalingRows(
+        course('horizontalpodautoscaler/api', at).scaling ?? expect.fail('it has not looked'),
+        texts.en,
+      ).map((row) => row.join(' '));
+    expect(rowsAt(50)).toEqual([
+      'in the average 2',
+      'set aside: no sample 2',
+      'cpu 360m ÷ 400m 90%',
+      texts.en.again,
+      'cpu 360m ÷ 800m 45%',
+      '45% ÷ target 50% 0.90',
+      'within the tolerance 4',
+      'replicas 4',
+    ]);
+    expect(rowsAt(69).slice(-3)).toEqual([
+      '× 4 pods, rounded up 8',
+      'TooManyReplicas 6',
+      'replicas 4 → 6',
+    ]);
   });
 
   test.each([358, 780])('thousands of pods stay apart and within %d pixels', (width) => {
