@@ -108,7 +108,7 @@ describe('the example of the docs', () => {
       ).map((row) => row.join(' '));
     expect(rowsAt(50)).toEqual([
       'in the average 2',
-      'set aside: no sample 2',
+      'set aside: just started 2',
       'cpu 360m ÷ 400m 90%',
       texts.en.again,
       'cpu 360m ÷ 800m 45%',
