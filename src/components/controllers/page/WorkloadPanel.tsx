@@ -15,7 +15,7 @@ import { sentenceOf, texts } from './courseTexts';
 
 /** The column of sums with its gap, and the lines above and below the drawing. */
 const SUMS = 248;
-const LINES = 76;
+const LINES = 92;
 
 /** The workload that the selection belongs to: its pods over time, and the sum that decides what comes next. */
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
@@ -32,8 +32,8 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   if (course === null) return <p className="course">{say.empty}</p>;
   const { why, choices, sums, scaling } = course;
   shown.current = why.id;
-  const isWide = size.width >= 640;
-  const scale = isWide && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
+  const isWide = size.width >= 580;
+  const scale = size.width >= 900 && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
   const paper = {
     width: Math.floor((size.width - (isWide ? SUMS : variant === 'article' ? 0 : 16)) / scale),
     height: Math.floor((isWide ? Math.max(180, size.height - LINES) : 320) / scale),

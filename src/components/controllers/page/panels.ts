@@ -43,7 +43,8 @@ export const workload = panel({
   name: 'workload',
   title: { en: 'Workload', ko: '워크로드' },
   area: 'main',
-  least: { width: 680, height: 360 },
+  // It leaves the inspector its column: the why stands beside it.
+  least: { width: 580, height: 360 },
   half: { width: 340, height: 200 },
   insteadOf: 'cluster',
   offered: ({ kube }) => kube !== null,
