@@ -2,6 +2,8 @@ import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import {
+  jobs,
+  jobsPicture,
   lanes,
   managers,
   managersPicture,
@@ -40,6 +42,7 @@ export const PANELS = [
   managersPicture,
   stations,
   ownersPicture,
+  jobsPicture,
   copiesPicture,
 ] as const;
 
@@ -57,6 +60,7 @@ export const FIGURES = [
   managers,
   placement,
   owners,
+  jobs,
   copies,
   gate,
 ] as const;

@@ -2,6 +2,7 @@ import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
 import { workloadCourse } from './course';
+import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
 import { controllerOf } from './sim/owning';
@@ -32,6 +33,7 @@ export const answers = {
 
 /** By the names of the figures. */
 const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
+  jobs: jobsAt,
   owners: ownersAt,
   queue: queueAt,
   managers: (moment) => managersAt(moment, ownersAt(moment)),

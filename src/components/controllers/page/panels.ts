@@ -57,6 +57,22 @@ export const workload = panel({
   load: () => import('./WorkloadPanel'),
 });
 
+/** A Job's tries on a time line, or the minutes of a CronJob. */
+export const jobs = figure({
+  name: 'jobs',
+  layers: ['deployment', 'tries', 'limit', 'schedule', 'minutes', 'warning'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./JobsFigure'),
+});
+
+export const jobsPicture = panel({
+  ...ownersPicture,
+  name: 'jobs',
+  figure: 'jobs',
+  load: async () => ({ default: (await import('./JobsFigure')).JobsPanel }),
+});
+
 /** Controllers as lanes of one process. */
 export const lanes = panel({
   name: 'controllers',

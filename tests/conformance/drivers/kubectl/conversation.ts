@@ -11,7 +11,7 @@ import type { ApiServerState } from '../../../../src/components/apiserver/types'
 import { isReady } from '../../../../src/components/controllers/sim/pods';
 import { pathOf } from '../../../../src/kube/api';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
-import { type BatchJob, holding } from '../../../../src/kube/jobs';
+import { type BatchJob, type CronJob, holding } from '../../../../src/kube/jobs';
 import type { KubeObject, Node, Pod, ReplicaSet, Status } from '../../../../src/kube/types';
 import { NodeScript, storedIn } from './script';
 
@@ -241,11 +241,17 @@ const AWAITED: readonly (readonly [RegExp, string, (one: never) => unknown])[] =
     ({ status }: ReplicaSet) => status?.conditions?.some(({ type }) => type === 'ReplicaFailure'),
   ],
   [
-    /^a Pod of Job \S+ is ready$/,
+    /^a Pod of (Job \S+ is ready|the first run is running)$/,
     'pods',
     (pod: Pod) => pod.metadata.labels?.['job-name'] && isReady(pod),
   ],
   [/^Job \S+ is Failed$/, 'jobs', (job: BatchJob) => holding(job, 'Failed')],
+  [/^the run is finished$/, 'cronjobs', ({ status }: CronJob) => status.lastSuccessfulTime],
+  [
+    /^Job now is Complete$/,
+    'jobs',
+    (job: BatchJob) => job.metadata.name === 'now' && holding(job, 'Complete'),
+  ],
 ];
 
 /** Nothing changes for so long: it will stay as it is. */
@@ -377,7 +383,8 @@ function documentOf(setup: readonly KubeObject[]): object {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
-    start: `${start.slice(0, 19)}Z`,
+    // At a full minute, or a CronJob would start at another step each time.
+    start: `${start.slice(0, 16)}:00Z`,
     cluster: {
       nodes: nodes.length > 0 ? nodes : 0,
       // The recorded control plane ran on one machine.
