@@ -13,6 +13,7 @@ import {
   queuePicture,
   replicas,
   rollout,
+  workload,
 } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
@@ -32,6 +33,7 @@ export const PANELS = [
   laboratory,
   store,
   latency,
+  workload,
   board,
   picture,
   pipeline,

@@ -1,5 +1,6 @@
 import { keyOf } from '../../kube/api';
 import type { Autoscaler } from '../../kube/autoscalers';
+import type { BatchJob, CronJob } from '../../kube/jobs';
 import type {
   CSINode,
   PersistentVolume,
@@ -68,7 +69,7 @@ export interface WorkloadView {
   /** Labels of the pods that it counts. */
   readonly selector: Readonly<Record<string, string>>;
   /** How many pods more, and how many ready ones fewer, an update may have; numbers or percentages. */
-  readonly update: { readonly surge: string; readonly unavailable: string };
+  readonly update: { readonly surge: number | string; readonly unavailable: number | string };
   readonly ready: number;
   readonly owner: string;
   readonly image: string;
@@ -96,6 +97,8 @@ type Listed =
   | PersistentVolume
   | DaemonSet
   | StorageClass
+  | BatchJob
+  | CronJob
   | StatefulSet
   | ReplicationController
   | Autoscaler
@@ -209,6 +212,12 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
       const { numberReady = 0, desiredNumberScheduled = 0 } = object.status ?? {};
       return [`${numberReady}/${desiredNumberScheduled}`, numberReady < desiredNumberScheduled];
     }
+    case 'Job': {
+      const { succeeded = 0, conditions } = object.status ?? {};
+      return [`${succeeded}/${object.spec.completions ?? 1}`, !isTrue(conditions, 'Complete')];
+    }
+    case 'CronJob':
+      return object.spec.suspend ? ['Suspended', true] : [object.spec.schedule];
     case 'StorageClass':
       return [object.volumeBindingMode ?? ''];
     case 'StatefulSet':
@@ -271,8 +280,8 @@ function viewWorkload({ kind, metadata, spec, status }: Deployment | ReplicaSet)
     wanted: spec.replicas,
     selector: spec.selector.matchLabels ?? {},
     update: {
-      surge: String(('strategy' in spec && spec.strategy.rollingUpdate?.maxSurge) || 0),
-      unavailable: String(('strategy' in spec && spec.strategy.rollingUpdate?.maxUnavailable) || 0),
+      surge: ('strategy' in spec && spec.strategy.rollingUpdate?.maxSurge) || 0,
+      unavailable: ('strategy' in spec && spec.strategy.rollingUpdate?.maxUnavailable) || 0,
     },
     ready: status?.readyReplicas ?? 0,
     owner: ownerOf(metadata),
