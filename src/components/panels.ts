@@ -2,6 +2,8 @@ import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import {
+  jobs,
+  jobsPicture,
   lanes,
   managers,
   managersPicture,
@@ -11,6 +13,7 @@ import {
   queuePicture,
   replicas,
   rollout,
+  workload,
 } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
@@ -30,6 +33,7 @@ export const PANELS = [
   laboratory,
   store,
   latency,
+  workload,
   board,
   picture,
   pipeline,
@@ -38,6 +42,7 @@ export const PANELS = [
   managersPicture,
   stations,
   ownersPicture,
+  jobsPicture,
   copiesPicture,
 ] as const;
 
@@ -55,6 +60,7 @@ export const FIGURES = [
   managers,
   placement,
   owners,
+  jobs,
   copies,
   gate,
 ] as const;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
+import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
 import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
@@ -23,7 +24,7 @@ const lesson = (id: string) =>
 /** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
 function pictureAt(history: History, at: number, layers?: readonly string[]): string {
   const { sheets } =
-    [owners, copies, queue, managers].find(
+    [owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const step = history.stepAt(at + 1);
@@ -113,6 +114,7 @@ test('every message of one-binary can be drawn, that of a static pod too', () =>
 });
 
 test.each([
+  ['jobs', /latest of 4 startingDeadlineSeconds: 200 no warning$/],
   ['work-queue', /\+2 pods web, in one look/],
   ['one-binary', /Copy 1 works .* Copy 2 stands by/],
   ['two-writers', /then lost/],
@@ -124,4 +126,12 @@ test.each([
   expect(ruleAt(input, (at ?? 0) + after - 1)).toBeNull();
   expect(ruleAt(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
   expect(taskOf(id)(after / 1e6)).toMatch(result);
+});
+
+test('jobs shows doubled waits, and one Job for the night only after the guess', () => {
+  const [, , , complete, , asked, answered, warned] = picturesOf('jobs', 42);
+  expect(complete).toMatch(/10 s ✕ 20 s ✕ 40 s ✕ ✓ 3 failed backoffLimit: 6 Complete$/);
+  expect(asked).toMatch(/840 missed$/);
+  expect(answered).toMatch(/840 missed one Job, for 08:00: the latest of 840$/);
+  expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
 });

@@ -9,7 +9,7 @@ export const texts = {
     missing: 'a pod is missing here',
     surplus: 'one too many',
     rollout: (ready: number, all: number) => `${all} pods, ${ready} of them ready`,
-    atMost: (count: number) => `at most ${count} pods`,
+    atMost: (count: number) => `at most ${count} ${count === 1 ? 'pod' : 'pods'}`,
     atLeast: (count: number) => `at least ${count} ready`,
     wants: (count: number) => `wants ${count}`,
     newSet: 'new ReplicaSet',
