@@ -97,8 +97,8 @@ type Listed =
   | PersistentVolume
   | DaemonSet
   | StorageClass
-  | BatchJob
-  | CronJob
+  | (BatchJob & { readonly kind: 'Job' })
+  | (CronJob & { readonly kind: 'CronJob' })
   | StatefulSet
   | ReplicationController
   | Autoscaler
