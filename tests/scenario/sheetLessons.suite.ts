@@ -22,12 +22,16 @@ const lesson = (id: string) =>
   SHIPPED.find((one) => one.id === id) ?? expect.fail(`there is no ${id}`);
 
 /** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
-function pictureAt(history: History, at: number, layers?: readonly string[]): string {
+function pictureAt(
+  history: History,
+  at: number,
+  layers?: readonly string[],
+  step = history.stepAt(at + 1),
+): string {
   const { sheets } =
     [owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
-  const step = history.stepAt(at + 1);
   const moment = { history, at, step, world: history.worldAt(step) };
   const instant = { at, objects: new Map(sceneryOf(history, sheets.name, components)(moment)) };
   const [narrow = ''] = [NARROW, WIDE].map((paper) => {
@@ -47,9 +51,11 @@ function pictureAt(history: History, at: number, layers?: readonly string[]): st
 
 function picturesOf(id: string, seed: number): string[] {
   const { history, scenario } = told(lesson(id), seed);
-  return scenario.lesson.map(({ stop, scene }) =>
-    pictureAt(history, resolveMoment(history, stop)?.at ?? 0, scene?.show),
-  );
+  return scenario.lesson.map(({ stop, scene }) => {
+    // A scene ends on its event, though others may share that microsecond.
+    const end = resolveMoment(history, stop);
+    return pictureAt(history, end?.at ?? 0, scene?.show, end?.step);
+  });
 }
 
 /** The picture so many seconds after the task's button. */
