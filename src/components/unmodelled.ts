@@ -25,64 +25,52 @@ const IMAGE = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
 /** Up to some 16Mi; also `128m` and `128`, where the unit is a slip. */
 const TINY = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
-/** Kinds that are stored, judged and printed, and no more; with what one would expect of them, in English and Korean. */
+/** Kinds that are stored, judged and printed, and no more (a real cluster, too, needs an add-on); with what one would expect of them, in English and Korean. */
 const IDLE = {
-  /** A real cluster, too, needs an add-on for them. */
-  withoutEffect: {
-    Ingress: [
-      'a real ingress controller routes requests by it',
-      '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
-    ],
-    IngressClass: [
-      'the controller that it names does not run here',
-      '여기에 적힌 컨트롤러는 이곳에서 돌지 않아요',
-    ],
-    NetworkPolicy: [
-      'a real network plugin filters traffic by it',
-      '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
-    ],
-    CustomResourceDefinition: [
-      'no operator acts on its objects',
-      '그 오브젝트에 따라 움직이는 오퍼레이터는 없어요',
-    ],
-  },
-  withoutController: {},
+  Ingress: [
+    'a real ingress controller routes requests by it',
+    '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
+  ],
+  IngressClass: [
+    'the controller that it names does not run here',
+    '여기에 적힌 컨트롤러는 이곳에서 돌지 않아요',
+  ],
+  NetworkPolicy: [
+    'a real network plugin filters traffic by it',
+    '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
+  ],
+  CustomResourceDefinition: [
+    'no operator acts on its objects',
+    '그 오브젝트에 따라 움직이는 오퍼레이터는 없어요',
+  ],
 } as const;
-export type Idleness = keyof typeof IDLE;
-
-export function idlenessOf(kind: string): Idleness | null {
-  if (Object.hasOwn(IDLE.withoutEffect, kind)) return 'withoutEffect';
-  return Object.hasOwn(IDLE.withoutController, kind) ? 'withoutController' : null;
+export function isIdle(kind: string): boolean {
+  return Object.hasOwn(IDLE, kind);
 }
 
 /** It has an effect, though its objects have none. */
 const DEFINITION = 'CustomResourceDefinition';
 
-function idle(which: Idleness, en: string, ko: string): Gap[] {
-  return Object.entries(IDLE[which]).map(([kind, real]) => ({
+function idle(): Gap[] {
+  return Object.entries(IDLE).map(([kind, real]) => ({
     at: new RegExp(`^${kind}\\.kind$`),
     en: () => [
       kind === DEFINITION
         ? 'The new kind is served and checked by its schema'
-        : `This ${kind} is stored, ${en}`,
+        : `This ${kind} is stored, without effect`,
       real[0],
     ],
     ko: () => [
       kind === DEFINITION
         ? '새 종류는 제공되고 스키마로 검증돼요'
-        : `이 ${kind} 오브젝트는 저장되지만 ${ko}`,
+        : `이 ${kind} 오브젝트는 저장되지만 아무 효과가 없어요`,
       real[1],
     ],
   }));
 }
 
 const GAPS: readonly Gap[] = [
-  ...idle('withoutEffect', 'without effect', '아무 효과가 없어요'),
-  ...idle(
-    'withoutController',
-    'but its controller is not modelled yet',
-    '그 컨트롤러는 아직 모델에 없어요',
-  ),
+  ...idle(),
   {
     at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
     unless: (_, kube) =>

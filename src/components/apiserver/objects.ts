@@ -23,7 +23,7 @@ import type { ClusterWorld } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { keysAt, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
 import { requestsOf } from '../scheduler/sim/podRequests';
-import { type Idleness, idlenessOf } from '../unmodelled';
+import { isIdle } from '../unmodelled';
 import { kindOfKey } from './kinds';
 import { podStatusOf } from './kinds/podColumns';
 import { decode, MASTER_LEASES, REGISTRY } from './sim/etcd';
@@ -111,7 +111,7 @@ export interface ListedView {
   readonly kind: 'listed';
   /** `persistentvolumeclaim/default/data`. */
   readonly id: string;
-  readonly type: Listed['kind'] | Idleness;
+  readonly type: Listed['kind'] | 'withoutEffect';
   readonly name: string;
   /** '' = it lies in none. */
   readonly namespace: string;
@@ -132,7 +132,7 @@ export function* viewObjects(world: ClusterWorld): Iterable<readonly [string, Ob
     if (view === undefined) {
       view =
         kindOfKey(stored.key) === null
-          ? viewIdle(object, 'withoutEffect', stored.key.replace(REGISTRY, 'custom/'))
+          ? viewIdle(object, stored.key.replace(REGISTRY, 'custom/'))
           : viewOf(object);
       views.set(object, view);
     }
@@ -157,10 +157,9 @@ function entriesOf(store: Mvcc | null) {
 
 function viewIdle(
   { kind, metadata: { name, namespace = '' } }: KubeObject,
-  type: Idleness,
   id: string,
 ): ListedView {
-  return { kind: 'listed', id, type, name, namespace, gist: kind, isInTheWay: false };
+  return { kind: 'listed', id, type: 'withoutEffect', name, namespace, gist: kind, isInTheWay: false };
 }
 
 function viewOf(object: KubeObject): ObjectView | null {
@@ -178,9 +177,7 @@ function viewOf(object: KubeObject): ObjectView | null {
 }
 
 function viewListed(object: Listed): ListedView | null {
-  const idleness = idlenessOf(object.kind);
-  if (idleness !== null)
-    return viewIdle(object, idleness, `${object.kind.toLowerCase()}/${keyOf(object)}`);
+  if (isIdle(object.kind)) return viewIdle(object, `${object.kind.toLowerCase()}/${keyOf(object)}`);
   const found = gistOf(object);
   if (found === null) return null;
   const {

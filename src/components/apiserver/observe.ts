@@ -3,7 +3,6 @@ import { describeTalk, flightOfTalk } from '../client/talk';
 import type { Described, Seen } from '../contract';
 import { short } from '../explanation';
 import { describeApi, flightOfApi, labelOfRequest } from '../kubeTalk';
-import { allWatchers } from './sim/fanout';
 import type { ApiServerState, ApiServerView } from './types';
 
 /** What happens at API servers, in the words of the timeline. */
@@ -68,7 +67,7 @@ export function viewApiServer(id: string, state: ApiServerState): ApiServerView 
       stage,
       since,
     })),
-    watches: [...allWatchers(state)].map(({ client, info }) => ({
+    watches: [...state.watchers.values()].flat().map(({ client, info }) => ({
       client,
       resource: info.resource,
     })),

@@ -19,11 +19,11 @@ import {
 } from './autoscaling';
 import { type Counted, countOf, idOf, makesPods, ordinalsOf } from './ownerChain';
 import { partitionOf } from './shortfall';
+import { controllerOf } from './sim/caches';
 import { hashOf } from './sim/controllerRevisions';
 import { boundsOf } from './sim/daemonset/posts';
 import { byTemplate } from './sim/deployment/revisions';
 import { available, total, wanted } from './sim/deployment/rollout';
-import { controllerOf } from './sim/owning';
 import { hasEnded, isActive, isReady } from './sim/pods';
 import {
   headOf,

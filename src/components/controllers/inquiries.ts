@@ -5,7 +5,7 @@ import { workloadCourse } from './course';
 import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
-import { controllerOf } from './sim/owning';
+import { controllerOf } from './sim/caches';
 import { runAt, whyShort } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */

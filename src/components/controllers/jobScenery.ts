@@ -4,8 +4,8 @@ import type { KubeEvent, KubeObject, Pod } from '../../kube/types';
 import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
+import { controllerOf } from './sim/caches';
 import { calendarOf, secondsOf } from './sim/cronjob/calendar';
-import { controllerOf } from './sim/owning';
 
 /** What the figure `jobs` draws: the first of each kind that nobody owns. Times are seconds since 1970 UTC. */
 export interface JobsView {

@@ -9,8 +9,8 @@ import type {
   ResourceList,
 } from '../../kube/types';
 import { podStatusOf } from '../apiserver/kinds/podColumns';
+import { controllerOf } from './sim/caches';
 import { REVISION } from './sim/deployment/revisions';
-import { controllerOf } from './sim/owning';
 import { isActive, isReady } from './sim/pods';
 
 /** From an owner of any kind down to its pods. It needs objects and no run: a dump would do. */

@@ -13,7 +13,7 @@ import { membersIn, newestStore } from '../etcd/members';
 import { lastNoted, runIndex } from '../noted';
 import { familyOf, idOf, makesPods, plainly } from './ownerChain';
 import { gistOf, type Scope, type Shortfall, shortfallOf, type Witness } from './shortfall';
-import { controllerOf } from './sim/owning';
+import { controllerOf } from './sim/caches';
 import type { ControllersState } from './types';
 
 /** A workload as a run knows it: since when each object says what it says, and what has become of its pods. */

@@ -6,13 +6,20 @@ import { milliValueOf } from '../../kube/quantity';
 import type { ClusterWorld, SimPart } from '../contract';
 import { requestsOf } from '../scheduler/sim/podRequests';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
-import { viewKubelet } from './observe';
 import { newMachine } from './sim/containerd';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
 import { NO_PRESSURE } from './sim/pressure';
 import { cpuUse, memoryUse, sumOf } from './sim/usage';
-import { type KubeletSpec, type KubeletState, type PodWorker, ZONE } from './types';
+import {
+  type KubeletSpec,
+  type KubeletState,
+  type KubeletView,
+  type NodePodView,
+  type PodWorker,
+  type RuntimePod,
+  ZONE,
+} from './types';
 
 const FLEET_BEYOND = 200;
 
@@ -126,5 +133,73 @@ function addressesOf(position: number): Pick<KubeletState, 'address' | 'podRange
   return {
     address: `10.0.${host >> 8}.${host & 255}`,
     podRange: `10.${244 + (range >> 8)}.${range & 255}`,
+  };
+}
+
+const views = new WeakMap<KubeletState, { readonly at: number; readonly view: KubeletView }>();
+
+/** `at` = the instant: containers end by themselves. */
+export function viewKubelet(id: string, state: KubeletState, at: number): KubeletView {
+  const known = views.get(state);
+  if (known !== undefined && (known.at === at || !changes(state, known.at, at))) return known.view;
+  const { spec, status, machine, workers } = state;
+  const cpuOf = cpuUse(state, at);
+  const view: KubeletView = {
+    kind: 'kubelet',
+    id,
+    name: spec.name,
+    status,
+    isOff: machine.offSince !== null,
+    zone: machine.boots === 0 ? '' : (spec.labels[ZONE] ?? ''),
+    pods: [...machine.pods.values()].map((pod) => ({
+      ...viewPod(
+        pod,
+        workers.get(pod.uid) ?? null,
+        machine.offSince ?? at,
+        machine.offSince !== null,
+      ),
+      cpu: cpuOf(pod),
+      answer: pod.answer ?? null,
+      ...((pod.fault || pod.containers.some(({ healthy, end }) => healthy && !end)) && {
+        isAfflicted: true as const,
+      }),
+    })),
+    images: [...machine.images.keys()],
+    ...(machine.taken && {
+      filled: Object.entries(machine.taken)
+        .filter(([, bytes]) => bytes > 0)
+        .map(([what]) => (what === 'memory' ? what : 'disk')),
+    }),
+  };
+  views.set(state, { at, view });
+  return view;
+}
+
+/** Whether a container ends between two instants. */
+function changes({ machine }: KubeletState, from: number, to: number): boolean {
+  const [first, last] = from < to ? [from, to] : [to, from];
+  for (const { containers } of machine.pods.values())
+    if (containers.some(({ end }) => end !== null && end.at > first && end.at <= last)) return true;
+  return false;
+}
+
+function viewPod(
+  { uid, namespace, name, sandbox, containers }: RuntimePod,
+  worker: PodWorker | null,
+  at: number,
+  isOff: boolean,
+): Omit<NodePodView, 'cpu' | 'answer'> {
+  const newest = containers.filter((one, i) =>
+    containers.slice(i + 1).every((later) => later.name !== one.name),
+  );
+  return {
+    id: `pod/${namespace}/${name}`,
+    uid,
+    worker: worker === null ? null : (worker.chart.value as NodePodView['worker']),
+    address: sandbox?.isReady === true ? sandbox.address : '',
+    containers: newest.map(({ name, end, restarts }) => {
+      const isRunning = !isOff && (end === null || end.at > at);
+      return { name, isRunning, restarts, exitCode: isRunning ? null : (end?.exitCode ?? null) };
+    }),
   };
 }

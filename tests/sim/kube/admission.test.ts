@@ -1,4 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { KINDS } from '../../../src/components/apiserver/kinds';
+import { PLUGINS } from '../../../src/components/apiserver/sim/admission/plugins';
+import { qualified } from '../../../src/components/apiserver/sim/status';
 import type { Node, Pod, Status } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
 
@@ -106,4 +109,10 @@ test('an update without a version wins, also where it has to be made a second ti
     .flatMap(({ notes }) => notes)
     .filter(({ reason, data }) => reason === 'replied' && data.path === `${path}/m`);
   expect(replies.map(({ data }) => data.code)).toEqual([200, 200, 200]);
+});
+
+test('a plugin handles only resources that are served: a slip there would switch it off', () => {
+  const served = KINDS.map(qualified);
+  const handled = PLUGINS.flatMap(({ handles = [] }) => handles);
+  expect(handled.filter((write) => !served.includes(write.split(/[ /]/)[1] ?? ''))).toEqual([]);
 });

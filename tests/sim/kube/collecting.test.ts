@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { RESOURCES, referenceOf } from '../../../src/components/controllers/sim/owning';
+import { RESOURCES } from '../../../src/components/controllers/sim/caches';
+import { referenceOf } from '../../../src/components/controllers/sim/owning';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import type { KubeObject } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';

@@ -9,7 +9,7 @@ import {
 } from '../../../src/components/apiserver/kinds/definitionKind';
 import { viewObjects } from '../../../src/components/apiserver/objects';
 import { CARDS } from '../../../src/components/panels';
-import { idlenessOf, unmodelledOf } from '../../../src/components/unmodelled';
+import { isIdle, unmodelledOf } from '../../../src/components/unmodelled';
 import { type ApiWatch, pathOf } from '../../../src/kube/api';
 import { readSchedule } from '../../../src/kube/cron';
 import type { KubeEvent, Pod, Status } from '../../../src/kube/types';
@@ -127,7 +127,7 @@ test('a change through autoscaling/v1 keeps what only v2 can say', () => {
 
 test('what is only stored is listed as that, and has a card that says so', () => {
   const cluster = booted.fork();
-  const idle = KINDS.filter(({ kind }) => idlenessOf(kind) !== null);
+  const idle = KINDS.filter(({ kind }) => isIdle(kind));
   for (const { kind } of idle)
     expect(unmodelledOf(cluster.create(placeOf(kind), rich(kind)), null)).toMatchObject([
       { path: ['kind'] },

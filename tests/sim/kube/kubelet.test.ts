@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MemberState } from '../../../src/components/etcd/types';
-import { viewKubelet } from '../../../src/components/kubelet/observe';
+import { viewKubelet } from '../../../src/components/kubelet/part';
 import type { KubeletState } from '../../../src/components/kubelet/types';
 import { parseTime } from '../../../src/kube/time';
 import type { KubeEvent, Lease, Node, Pod } from '../../../src/kube/types';

@@ -9,6 +9,7 @@ import {
 } from '../flags';
 import { numberOfAddress } from '../kinds/serviceKind';
 import type { Machine, Options, RequestInfo, TokenUser } from '../types';
+import { PLUGINS } from './admission/plugins';
 import { faultOfOrigins } from './cors';
 
 /** What a starting server makes of its command line and its files. The texts are recorded from 1.34.3. */
@@ -124,21 +125,11 @@ function faultsOfModes(modes: readonly string[]): string[] {
   return faults;
 }
 
-/** All that the real server knows (its --help). */
-const PLUGINS = `AlwaysAdmit AlwaysDeny AlwaysPullImages CertificateApproval CertificateSigning
-  CertificateSubjectRestriction ClusterTrustBundleAttest DefaultIngressClass DefaultStorageClass
-  DefaultTolerationSeconds DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration ImagePolicyWebhook
-  LimitPodHardAntiAffinityTopology LimitRanger MutatingAdmissionPolicy MutatingAdmissionWebhook
-  NamespaceAutoProvision NamespaceExists NamespaceLifecycle NodeRestriction OwnerReferencesPermissionEnforcement
-  PersistentVolumeClaimResize PodNodeSelector PodSecurity PodTolerationRestriction PodTopologyLabels Priority
-  ResourceQuota RuntimeClass ServiceAccount StorageObjectInUseProtection TaintNodesByCondition
-  ValidatingAdmissionPolicy ValidatingAdmissionWebhook`.split(/\s+/);
-
 function faultsOfPlugins(values: FlagValues): string[] {
   const [on, off] = ['enable-admission-plugins', 'disable-admission-plugins'] as const;
   const faults = [on, off].flatMap((flag) =>
     values[flag]
-      .filter((name) => !PLUGINS.includes(name))
+      .filter((name) => !PLUGINS.some((plugin) => plugin.name === name))
       .map((name) => `${flag} plugin "${name}" is unknown`),
   );
   const both = values[on].filter((name) => values[off].includes(name)).sort();

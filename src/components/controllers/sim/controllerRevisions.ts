@@ -1,18 +1,10 @@
 import { isSameJson } from '../../../kernel/json';
 import { pathOf } from '../../../kube/api';
 import type { ControllerRevision, DaemonSet, KubeObject } from '../../../kube/types';
+import { type Cache, controlledBy, orphansIn, RESOURCES } from './caches';
 import { templateHash } from './deployment/revisions';
-import {
-  type Cache,
-  claim,
-  controlledBy,
-  getting,
-  orphansIn,
-  RESOURCES,
-  referenceOf,
-  updating,
-} from './owning';
-import { ask, type Job, must, type Sync } from './syncing';
+import { claim, getting, referenceOf, updating } from './owning';
+import { ask, must, type Sync, type SyncContext } from './syncing';
 
 /**
  * Who has no ReplicaSets keeps each version of its template as a ControllerRevision: a patch with which
@@ -40,7 +32,7 @@ export function isCurrent(owner: Revised, { data }: ControllerRevision): boolean
 
 /** All that an owner has, after adoption and release; the oldest first. */
 export function* revisionsOf(
-  job: Pick<Job, 'caches' | 'note'>,
+  job: Pick<SyncContext, 'caches' | 'note'>,
   owner: Revised,
   ownerCache: Cache,
 ): Sync<ControllerRevision[]> {

@@ -5,10 +5,11 @@ import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { PodDisruptionBudget as Budget, Pod } from '../../../kube/types';
+import { controllerOf, known, knownIn, resolved } from './caches';
 import { partOf } from './deployment/rollout';
-import { controllerOf, known, knownIn, resolved, updating } from './owning';
+import { updating } from './owning';
 import { isReady } from './pods';
-import { ask, controller, type Desk, type Job, must, type Sync } from './syncing';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
 /** Counts for each budget how many of its pods may be taken away (pkg/controller/disruption). */
 export const disruptionController = controller<null>({
@@ -33,7 +34,7 @@ function hearPod({ object: { metadata } }: Change<Pod>, desk: Desk<null>): void 
     if (selects(budget.spec.selector, metadata.labels)) desk.queue(keyOf(budget));
 }
 
-function* sync(job: Job<null>): Sync {
+function* sync(job: SyncContext<null>): Sync {
   const budget = known(job.caches, 'poddisruptionbudgets', job.key);
   if (budget === null) return;
   const pods = knownIn(job.caches, 'pods', budget.metadata.namespace).filter(({ metadata }) =>
@@ -56,7 +57,7 @@ function* sync(job: Job<null>): Sync {
 }
 
 /** How many pods there ought to be, or why nobody can tell. A share needs the sizes of their workloads. */
-function expectedOf(job: Job<null>, budget: Budget, pods: readonly Pod[]): number | string {
+function expectedOf(job: SyncContext<null>, budget: Budget, pods: readonly Pod[]): number | string {
   const { minAvailable, maxUnavailable } = budget.spec;
   if (typeof minAvailable === 'number') return pods.length;
   if (minAvailable === undefined && maxUnavailable === undefined) return 0;
@@ -96,7 +97,12 @@ function printed({ spec }: Budget): string {
   return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${terms.join('')}},}`;
 }
 
-function counted(job: Job<null>, budget: Budget, pods: readonly Pod[], expectedPods: number) {
+function counted(
+  job: SyncContext<null>,
+  budget: Budget,
+  pods: readonly Pod[],
+  expectedPods: number,
+) {
   const { minAvailable = 0, maxUnavailable } = budget.spec;
   const share = partOf(maxUnavailable ?? minAvailable, expectedPods, Math.ceil) ?? 0;
   const desiredHealthy = maxUnavailable === undefined ? share : Math.max(0, expectedPods - share);

@@ -2,8 +2,9 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { type ClaimUse, claimsOf, isMadeFor, notMadeFor } from '../../../kube/storage';
 import type { Pod } from '../../../kube/types';
-import { known, knownIn, RESOURCES, referenceOf } from './owning';
-import { ask, controller, fail, type Job, type Sync } from './syncing';
+import { known, knownIn, RESOURCES } from './caches';
+import { referenceOf } from './owning';
+import { ask, controller, fail, type Sync, type SyncContext } from './syncing';
 
 /** Makes the claims that a pod describes in its own manifest; they go with it (pkg/controller/volume/ephemeral). */
 export const ephemeralVolumeController = controller<null>({
@@ -30,7 +31,7 @@ function ownClaims(pod: Pod): ClaimUse[] {
   return claimsOf(pod).filter(({ template }) => template !== undefined);
 }
 
-function* sync(job: Job<null>): Sync {
+function* sync(job: SyncContext<null>): Sync {
   const pod = known(job.caches, 'pods', job.key);
   if (pod === null || pod.metadata.deletionTimestamp !== undefined) return;
   for (const use of ownClaims(pod)) {
@@ -42,7 +43,11 @@ function* sync(job: Job<null>): Sync {
 }
 
 /** Gives the error. */
-function* ensure(job: Job<null>, pod: Pod, { key, name, template }: ClaimUse): Sync<string> {
+function* ensure(
+  job: SyncContext<null>,
+  pod: Pod,
+  { key, name, template }: ClaimUse,
+): Sync<string> {
   const claim = known(job.caches, 'persistentvolumeclaims', key);
   if (claim !== null) return isMadeFor(claim, pod) ? '' : notMadeFor(claim, pod);
   const metadata = { ...template?.metadata, name, ownerReferences: [referenceOf(pod)] };

@@ -5,8 +5,9 @@ import { type Change, follow, unfollow } from '../../../kube/client/informer';
 import type { Turn } from '../../../kube/daemon';
 import type { KubeObject, OwnerReference } from '../../../kube/types';
 import type { ControllersState } from '../types';
-import { type Cache, known, RESOURCES, STRATEGIC } from './owning';
-import { ask, controller, type Desk, fail, type Job, must, type Sync } from './syncing';
+import { type Cache, known, RESOURCES } from './caches';
+import { STRATEGIC } from './owning';
+import { ask, controller, type Desk, fail, must, type Sync, type SyncContext } from './syncing';
 
 /**
  * Deletes what has lost its owners (pkg/controller/garbagecollector). How far the owner itself has to wait for that, its
@@ -181,7 +182,7 @@ function isThere(desk: Desk<Graph>, { metadata }: KubeObject, owner: OwnerRefere
   return found?.metadata.uid === owner.uid && !isGoing(found, FOREGROUND);
 }
 
-function* sync(job: Job<Graph>): Sync {
+function* sync(job: SyncContext<Graph>): Sync {
   const object = objectOf(job, job.key);
   if (object === null) return;
   if (isGoing(object, ORPHAN)) yield* orphan(job, object);
@@ -190,7 +191,7 @@ function* sync(job: Job<Graph>): Sync {
 }
 
 /** Its dependants let go of it, and then it may go. */
-function* orphan(job: Job<Graph>, object: KubeObject): Sync {
+function* orphan(job: SyncContext<Graph>, object: KubeObject): Sync {
   for (const key of dependentsOf(job.memory, object)) {
     const dependent = objectOf(job, key);
     if (dependent !== null) yield* release(job, key, dependent, [object.metadata.uid]);
@@ -198,7 +199,12 @@ function* orphan(job: Job<Graph>, object: KubeObject): Sync {
   yield* finish(job, object, ORPHAN);
 }
 
-function* release(job: Job<Graph>, key: string, object: KubeObject, uids: readonly string[]): Sync {
+function* release(
+  job: SyncContext<Graph>,
+  key: string,
+  object: KubeObject,
+  uids: readonly string[],
+): Sync {
   const { uid, resourceVersion } = object.metadata;
   const path = pathTo(job, key, object);
   const ownerReferences = uids.map((one) => ({ $patch: 'delete', uid: one }));
@@ -219,13 +225,13 @@ function patch(path: string, headers: typeof MERGE, metadata: object): Ask {
   return { method: 'PATCH', path, headers, body: { metadata } };
 }
 
-function pathTo({ caches }: Job<Graph>, key: string, { metadata }: KubeObject): string {
+function pathTo({ caches }: SyncContext<Graph>, key: string, { metadata }: KubeObject): string {
   const cache = caches.informers[key.slice(0, key.indexOf('/'))] as Resource; // the object is from there
   return pathOf(cache, metadata);
 }
 
 /** Takes away the finalizer that has kept it. */
-function* finish(job: Job<Graph>, object: KubeObject, finalizer: string): Sync {
+function* finish(job: SyncContext<Graph>, object: KubeObject, finalizer: string): Sync {
   const { uid, resourceVersion, finalizers = [] } = object.metadata;
   const rest = finalizers.filter((one) => one !== finalizer);
   const metadata = { uid, resourceVersion, finalizers: rest.length > 0 ? rest : null };
@@ -233,7 +239,7 @@ function* finish(job: Job<Graph>, object: KubeObject, finalizer: string): Sync {
   if (answer.code !== 404) yield* must(answer);
 }
 
-function* waitForDependents(job: Job<Graph>, object: KubeObject): Sync {
+function* waitForDependents(job: SyncContext<Graph>, object: KubeObject): Sync {
   const { uid } = object.metadata;
   const blocking = dependentsOf(job.memory, object).filter((key) => {
     const dependent = objectOf(job, key);
@@ -244,7 +250,7 @@ function* waitForDependents(job: Job<Graph>, object: KubeObject): Sync {
 }
 
 /** Nobody is left who wants it: it goes. Otherwise it forgets those of its owners that have gone. */
-function* collect(job: Job<Graph>, object: KubeObject): Sync {
+function* collect(job: SyncContext<Graph>, object: KubeObject): Sync {
   const gone: string[] = [];
   const waiting: string[] = [];
   for (const owner of owners(object)) {
@@ -279,7 +285,7 @@ function policyOf({ metadata }: KubeObject): string {
 
 /** The cache may not know an owner yet: only the server can tell that it does not exist. */
 function* stateOf(
-  job: Job<Graph>,
+  job: SyncContext<Graph>,
   object: KubeObject,
   owner: OwnerReference,
 ): Sync<'solid' | 'waiting' | 'absent'> {
@@ -316,7 +322,7 @@ interface ResourceList {
 }
 
 /** A kind that is not served may be so later: the sync is tried again (errors.go, restMappingError). */
-function* discovered(job: Job<Graph>, { apiVersion, kind }: OwnerReference): Sync<Mapping> {
+function* discovered(job: SyncContext<Graph>, { apiVersion, kind }: OwnerReference): Sync<Mapping> {
   const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`;
   const list = (yield* ask({ method: 'GET', path })).body as ResourceList | null;
   const found = list?.resources?.find((one) => one.kind === kind && !one.name.includes('/'));

@@ -17,6 +17,7 @@ import { failToStart, note, processOf, type Turn, wake } from '../../../kube/dae
 import { flagsOf, isSwitchedOn, leaseTimesOf } from '../managerFlags';
 import type { ControllersState } from '../types';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
+import { type Cache, RESOURCES, withChange } from './caches';
 import { cronJobController } from './cronjob';
 import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
@@ -28,7 +29,6 @@ import { garbageCollector, tendMonitors } from './garbagecollector';
 import { jobController } from './job';
 import { namespaceController } from './namespace';
 import { nodeLifecycleController } from './nodelifecycle';
-import { type Cache, RESOURCES, withChange } from './owning';
 import { volumeBinder } from './persistentvolume';
 import { autoscalerController } from './podautoscaler';
 import { podGarbageCollector } from './podgc';
@@ -242,7 +242,7 @@ function spread(turn: ManagerTurn, change: Change, busy: Set<Controller>): void 
 
 function tell(turn: ManagerTurn, { name, hears, hearsOwn }: Controller, change: Change): void {
   if (name in turn.state.controllers)
-    (hears[change.informer] ?? hearsOwn)?.(change as Change<never>, new OwnDesk(turn, name));
+    (hears[change.informer as Cache] ?? hearsOwn)?.(change as Change<never>, new OwnDesk(turn, name));
 }
 
 /** A class, since one is made for each controller at each change: it has two fields and no closures. */

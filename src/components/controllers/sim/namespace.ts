@@ -4,9 +4,10 @@ import type { Change } from '../../../kube/client/informer';
 import { isSince } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../../kube/types';
-import { aggregated, getting, known, updating } from './owning';
+import { known } from './caches';
+import { aggregated, getting, updating } from './owning';
 import { hasEnded } from './pods';
-import { ask, controller, fail, type Job, must, type Sync, together } from './syncing';
+import { ask, controller, fail, must, type Sync, type SyncContext, together } from './syncing';
 
 const SECOND = 1_000_000;
 
@@ -87,7 +88,7 @@ interface Left {
   seconds: number;
 }
 
-function* sync(job: Job<null>): Sync {
+function* sync(job: SyncContext<null>): Sync {
   if (known(job.caches, 'namespaces', job.key) === null) return;
   // Another one of that name may have taken its place.
   const found = yield* ask(getting('namespaces', job.key));
@@ -157,7 +158,7 @@ function isPods({ group, resource }: Served): boolean {
 }
 
 /** deleteAllContent. */
-function* empty(job: Job<null>, since: string): Sync<Left> {
+function* empty(job: SyncContext<null>, since: string): Sync<Left> {
   const stale: string[] = [];
   const kinds = [...(yield* discover('/api', stale)), ...(yield* discover('/apis', stale))];
   const left: Left = { resources: [], finalizers: [], errors: [], stale, seconds: 0 };
@@ -173,7 +174,7 @@ function* empty(job: Job<null>, since: string): Sync<Left> {
 }
 
 /** Deletes all of a kind, and adds what stays to `left`. Gives the error. */
-function* clear(job: Job<null>, kind: Served, since: string, left: Left): Sync<string> {
+function* clear(job: SyncContext<null>, kind: Served, since: string, left: Left): Sync<string> {
   const { group, version, resource } = kind;
   const path = pathOf(kind, { namespace: job.key });
   const deleted = yield* ask({ method: 'DELETE', path, body: { propagationPolicy: 'Background' } });

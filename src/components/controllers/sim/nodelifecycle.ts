@@ -5,7 +5,8 @@ import type { Change } from '../../../kube/client/informer';
 import { isSince } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../../kube/types';
-import { allKnown, getting, known, patching, updating } from './owning';
+import { allKnown, known } from './caches';
+import { getting, patching, updating } from './owning';
 import { isReady, podsOn } from './pods';
 import {
   ask,
@@ -13,9 +14,9 @@ import {
   type Desk,
   fail,
   intervalOf,
-  type Job,
   ROUND,
   type Sync,
+  type SyncContext,
   together,
 } from './syncing';
 
@@ -64,7 +65,7 @@ interface Zone {
   readonly next: Micros;
 }
 
-function limitsOf({ flags }: Job<Memory>) {
+function limitsOf({ flags }: SyncContext<Memory>) {
   return {
     unhealthyZoneThreshold: flags['unhealthy-zone-threshold'],
     largeClusterSizeThreshold: flags['large-cluster-size-threshold'],
@@ -142,14 +143,14 @@ function isStranded({ caches }: Desk<Memory>, { spec }: Pod): boolean {
   return (readyOf(known(caches, 'nodes', spec.nodeName ?? ''))?.status ?? 'True') !== 'True';
 }
 
-function* syncPod(job: Job<Memory>): Sync {
+function* syncPod(job: SyncContext<Memory>): Sync {
   const pod = known(job.caches, 'pods', job.key);
   const error = pod !== null && isStranded(job, pod) ? yield* markNotReady(job, pod) : '';
   if (error !== '') yield* fail(error);
 }
 
 /** Its kubelet cannot say so any more (controller/util/node, MarkPodsNotReady). Gives the error. */
-function* markNotReady(job: Job<Memory>, pod: Pod): Sync<string> {
+function* markNotReady(job: SyncContext<Memory>, pod: Pod): Sync<string> {
   const ready = readyOf(pod);
   if (ready === undefined || ready.status === 'False') return '';
   const lastTransitionTime = timestamp(job.epoch, job.now);
@@ -165,7 +166,7 @@ function* markNotReady(job: Job<Memory>, pod: Pod): Sync<string> {
 }
 
 /** Every node begins with a NoSchedule taint, which goes when its kubelet is ready (doNoScheduleTaintingPass). */
-function* syncNode(job: Job<Memory>): Sync {
+function* syncNode(job: SyncContext<Memory>): Sync {
   const node = known(job.caches, 'nodes', job.key);
   if (node === null) return;
   if ((yield* retaint(job, node, 'NoSchedule', wantedTaints)) === null)
@@ -203,7 +204,7 @@ function ownTaints({ spec }: Node, effect: keyof typeof OWN): readonly string[] 
  * whole list, so whoever comes second has to read again, five times at most (controller_utils.go, UpdateTaintBackoff).
  */
 function* retaint(
-  job: Job<Memory>,
+  job: SyncContext<Memory>,
   node: Node,
   effect: keyof typeof OWN,
   wantedOf: (node: Node) => readonly string[] = () => [],
@@ -235,7 +236,7 @@ function* retaint(
 }
 
 /** One round (monitorNodeHealth). What fails in it is found again by the next. */
-function* monitor(job: Job<Memory>): Sync {
+function* monitor(job: SyncContext<Memory>): Sync {
   const { caches, memory } = job;
   for (const [name, { uid }] of memory.health)
     if (known(caches, 'nodes', name) === null)
@@ -255,7 +256,7 @@ function* monitor(job: Job<Memory>): Sync {
 }
 
 function tell(
-  job: Job<Memory>,
+  job: SyncContext<Memory>,
   { name, uid }: Pick<Node['metadata'], 'name' | 'uid'>,
   reason: string,
   words: string,
@@ -268,7 +269,7 @@ function tell(
   );
 }
 
-function healthOf({ memory, epoch, now }: Job<Memory>, node: Node): Health {
+function healthOf({ memory, epoch, now }: SyncContext<Memory>, node: Node): Health {
   const { name, uid, creationTimestamp } = node.metadata;
   const [before, beat] = [memory.health.get(name), memory.beats.get(name)];
   if (before !== undefined && before.beat === beat) return before;
@@ -277,7 +278,7 @@ function healthOf({ memory, epoch, now }: Job<Memory>, node: Node): Health {
 }
 
 /** The node as it is afterwards; null = it could not be written, and does not count in this round. */
-function* check(job: Job<Memory>, seen: Node, { beat, at }: Health): Sync<Node | null> {
+function* check(job: SyncContext<Memory>, seen: Node, { beat, at }: Health): Sync<Node | null> {
   const { name } = seen.metadata;
   let node = seen;
   if (!job.memory.health.has(name)) {
@@ -299,14 +300,14 @@ function* check(job: Job<Memory>, seen: Node, { beat, at }: Health): Sync<Node |
   return (yield* retaint(job, node, 'NoExecute', evictingTaints)) ?? node;
 }
 
-function* strand(job: Job<Memory>, { metadata }: Node): Sync {
+function* strand(job: SyncContext<Memory>, { metadata }: Node): Sync {
   tell(job, metadata, 'NodeNotReady', 'status is now: NodeNotReady');
   for (const pod of podsOn(job, metadata.name))
     if ((yield* markNotReady(job, pod)) !== '') job.queue(keyOf(pod));
 }
 
 /** Nothing is known any more of what only its kubelet can tell (tryUpdateNodeHealth). */
-function silent({ epoch, now }: Job<Memory>, node: Node): Node {
+function silent({ epoch, now }: SyncContext<Memory>, node: Node): Node {
   const conditions = [...(node.status?.conditions ?? [])];
   for (const type of ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure']) {
     const unknown = { type, status: 'Unknown', lastTransitionTime: timestamp(epoch, now) } as const;
@@ -367,7 +368,7 @@ function counts({ metadata }: Node): boolean {
 }
 
 /** How each zone is, and whose turn it is there to lose its pods (handleDisruption, doNoExecuteTaintingPass). */
-function* judgeZones(job: Job<Memory>, nodes: readonly Node[]): Sync<SortedMap<Zone>> {
+function* judgeZones(job: SyncContext<Memory>, nodes: readonly Node[]): Sync<SortedMap<Zone>> {
   const { now } = job;
   const period = job.flags['node-monitor-period'];
   const isAllDown = nodes.some(counts) && !nodes.filter(counts).some(isReady);
@@ -391,17 +392,22 @@ function* judgeZones(job: Job<Memory>, nodes: readonly Node[]): Sync<SortedMap<Z
 }
 
 /** 1.20 was recorded to go by the node as the round found it, so one round later; taken to hold up to 1.30. */
-function awaitsTurn({ release, caches }: Job<Memory>, node: Node): boolean {
+function awaitsTurn({ release, caches }: SyncContext<Memory>, node: Node): boolean {
   const seen = isSince(release, 31) ? node : (known(caches, 'nodes', keyOf(node)) ?? node);
   return !isReady(seen) && evictingTaints(node).length > ownTaints(node, 'NoExecute').length;
 }
 
-function* takeTurn(job: Job<Memory>): Sync {
+function* takeTurn(job: SyncContext<Memory>): Sync {
   const node = known(job.caches, 'nodes', job.key.slice(TURN.length));
   if (node !== null) yield* retaint(job, node, 'NoExecute', evictingTaints);
 }
 
-function judged(job: Job<Memory>, zone: string, nodes: readonly Node[], isAllDown: boolean): Zone {
+function judged(
+  job: SyncContext<Memory>,
+  zone: string,
+  nodes: readonly Node[],
+  isAllDown: boolean,
+): Zone {
   const limits = limitsOf(job);
   const before = job.memory.zones.get(zone) ?? {
     state: 'Normal',

@@ -22,9 +22,10 @@ import {
   withClaim,
 } from '../../../kube/storage';
 import type { KubeObject } from '../../../kube/types';
-import { allKnown, getting, known, knownIn, RESOURCES, updating } from './owning';
+import { allKnown, known, knownIn, RESOURCES } from './caches';
+import { getting, updating } from './owning';
 import { hasEnded } from './pods';
-import { ask, controller, type Desk, type Job, must, type Sync } from './syncing';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
 /**
  * Binds claims and volumes to each other in four writes, after any of which it can go on from what is stored
@@ -44,7 +45,7 @@ export const volumeBinder = controller<Written>({
 
 /** What it has written last, which the caches may not know yet: else two claims would be given one volume. */
 type Written = SortedMap<Volume | Claim>;
-type Binder = Job<Written>;
+type Binder = SyncContext<Written>;
 
 /** --pvclaimbinder-sync-period. */
 const RESYNC = 15_000_000;

@@ -4,9 +4,18 @@ import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { parseTime } from '../../../kube/time';
 import type { Node, Pod, PodStatus } from '../../../kube/types';
-import { allKnown, getting, known } from './owning';
+import { allKnown, known } from './caches';
+import { getting } from './owning';
 import { dismiss, disruption, hasEnded, isReady } from './pods';
-import { ask, controller, type Desk, type Job, ROUND, type Sync, together } from './syncing';
+import {
+  ask,
+  controller,
+  type Desk,
+  ROUND,
+  type Sync,
+  type SyncContext,
+  together,
+} from './syncing';
 
 /** gc_controller.go, gcCheckPeriod and quarantineTime. In microseconds. */
 const PERIOD = 20_000_000;
@@ -55,7 +64,7 @@ export function surplus(pods: readonly Pod[], threshold: number): Pod[] {
   return ended.sort((a, b) => rank(a) - rank(b) || birth(a) - birth(b)).slice(0, -threshold);
 }
 
-function* sync(job: Job<Missed>): Sync {
+function* sync(job: SyncContext<Missed>): Sync {
   const pods = allKnown(job.caches, 'pods');
   yield* together(
     surplus(pods, job.flags['terminated-pod-gc-threshold']).map((pod) =>
@@ -76,7 +85,7 @@ function* sync(job: Job<Missed>): Sync {
 }
 
 /** The node may be on its way, or the cache behind: it waits, and then asks the server. */
-function* removeOrphans(job: Job<Missed>, pods: readonly Pod[]): Sync {
+function* removeOrphans(job: SyncContext<Missed>, pods: readonly Pod[]): Sync {
   const missed: Missed = SortedMap.of(
     [...new Set(pods.map(({ spec }) => spec.nodeName ?? ''))].map((name) => [
       name,
@@ -95,7 +104,7 @@ function* removeOrphans(job: Job<Missed>, pods: readonly Pod[]): Sync {
 }
 
 /** It fails first, so that whoever waits for its end sees one (markFailedAndDeletePodWithCondition). */
-function* remove(job: Job<Missed>, pod: Pod, why: string, status: PodStatus = {}): Sync {
+function* remove(job: SyncContext<Missed>, pod: Pod, why: string, status: PodStatus = {}): Sync {
   job.note('podCollected', { pod: keyOf(pod), why });
   yield* dismiss(pod, hasEnded(pod) ? null : { ...status, phase: 'Failed' }, {
     gracePeriodSeconds: 0,

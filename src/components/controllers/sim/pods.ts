@@ -4,8 +4,9 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Answer } from '../../../kube/client/apiClient';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Condition, KubeObject, Node, Pod, PodStatus, PodTemplate } from '../../../kube/types';
-import { allKnown, RESOURCES, referenceOf, STRATEGIC } from './owning';
-import { ask, type Desk, isTerminating, type Job, type Sync, together } from './syncing';
+import { allKnown, RESOURCES } from './caches';
+import { referenceOf, STRATEGIC } from './owning';
+import { ask, type Desk, isTerminating, type Sync, type SyncContext, together } from './syncing';
 
 /** What all controllers of pods share (pkg/controller/controller_utils.go). */
 
@@ -49,7 +50,7 @@ export function untilAvailable(
 
 /** Creates a pod from a template, and says so. The answer's error '' = it was created, or there is no use in trying. */
 export function* createPod(
-  job: Pick<Job, 'report'>,
+  job: Pick<SyncContext, 'report'>,
   owner: KubeObject,
   { metadata = {}, spec }: PodTemplate,
   more: Partial<Pod['metadata']> = {},
@@ -78,7 +79,11 @@ export function* createPod(
 }
 
 /** Deletes a pod, and says so. */
-export function* deletePod(job: Pick<Job, 'report'>, owner: KubeObject, pod: Pod): Sync<Answer> {
+export function* deletePod(
+  job: Pick<SyncContext, 'report'>,
+  owner: KubeObject,
+  pod: Pod,
+): Sync<Answer> {
   const { namespace, name } = pod.metadata;
   const answer = yield* ask({
     method: 'DELETE',
@@ -92,7 +97,7 @@ export function* deletePod(job: Pick<Job, 'report'>, owner: KubeObject, pod: Pod
 
 /** What a pod's status says when it has to go through no fault of its own. */
 export function disruption(
-  { epoch, now }: Pick<Job, 'epoch' | 'now'>,
+  { epoch, now }: Pick<SyncContext, 'epoch' | 'now'>,
   pod: Pod,
   reason: string,
   message: string,

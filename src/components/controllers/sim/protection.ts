@@ -9,8 +9,9 @@ import {
   withProtection,
 } from '../../../kube/storage';
 import type { KubeList, Pod } from '../../../kube/types';
-import { type Cache, known, knownIn, RESOURCES, updating } from './owning';
-import { ask, controller, type Desk, type Job, must, type Sync } from './syncing';
+import { type Cache, known, knownIn, RESOURCES } from './caches';
+import { updating } from './owning';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
 /** A deleted claim stays as long as a pod on a node names it, even one that has ended (volume/pvcprotection). */
 export const claimProtection = controller<null>({
@@ -71,7 +72,7 @@ function* mend(cache: Cache, object: Protected): Sync {
 }
 
 /** That nobody uses it only the server can say: the cache may not know a new pod. */
-function* isUsed(job: Job<null>, claim: PersistentVolumeClaim): Sync<boolean> {
+function* isUsed(job: SyncContext<null>, claim: PersistentVolumeClaim): Sync<boolean> {
   const { namespace } = claim.metadata;
   // A pod that has shut down may be waiting for its own claim to go first.
   const keepsOwn = (pod: Pod) =>

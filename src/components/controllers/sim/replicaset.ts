@@ -14,7 +14,6 @@ import type {
   ReplicationController,
 } from '../../../kube/types';
 import {
-  claim,
   controlledBy,
   controllerOf,
   known,
@@ -22,8 +21,8 @@ import {
   orphansIn,
   RESOURCES,
   resolved,
-  updating,
-} from './owning';
+} from './caches';
+import { claim, updating } from './owning';
 import {
   createPod,
   deletePod,
@@ -45,9 +44,9 @@ import {
   controller,
   type Desk,
   fail,
-  type Job,
   must,
   type Sync,
+  type SyncContext,
   together,
 } from './syncing';
 
@@ -139,7 +138,7 @@ function setOf(cache: SetCache, pod: Pod, { caches }: SetDesk): PodSet | null {
   );
 }
 
-function* sync(cache: SetCache, job: Job<Expectations>): Sync {
+function* sync(cache: SetCache, job: SyncContext<Expectations>): Sync {
   const { caches, key } = job;
   const set = known(caches, cache, key);
   if (set === null) {
@@ -177,7 +176,7 @@ function isEnding({ metadata }: PodSet): boolean {
 }
 
 /** Creates pods that are missing, deletes those that are too many; gives the first error. */
-function* manage(job: Job<Expectations>, set: PodSet, pods: readonly Pod[]): Sync<string> {
+function* manage(job: SyncContext<Expectations>, set: PodSet, pods: readonly Pod[]): Sync<string> {
   const { key } = job;
   const missing = set.spec.replicas - pods.length;
   const count = Math.min(Math.abs(missing), BURST);
@@ -201,7 +200,7 @@ function* manage(job: Job<Expectations>, set: PodSet, pods: readonly Pod[]): Syn
   return errors.find((error) => error !== '') ?? '';
 }
 
-function* remove(job: Job<Expectations>, set: PodSet, pod: Pod): Sync<string> {
+function* remove(job: SyncContext<Expectations>, set: PodSet, pod: Pod): Sync<string> {
   const { code, error } = yield* deletePod(job, set, pod);
   if (error === '') return '';
   job.remember((all) => deletionSeen(all, job.key, keyOf(pod)));
@@ -209,7 +208,7 @@ function* remove(job: Job<Expectations>, set: PodSet, pod: Pod): Sync<string> {
 }
 
 /** Pods of all ReplicaSets that the same Deployment controls. */
-function relatedPods({ caches }: Job<Expectations>, set: PodSet): Pod[] {
+function relatedPods({ caches }: SyncContext<Expectations>, set: PodSet): Pod[] {
   const owner = controllerOf(set);
   if (owner === null) return [];
   return controlledBy(caches, 'replicasets', owner.uid).flatMap(({ metadata }) =>

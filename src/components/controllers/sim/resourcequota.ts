@@ -12,9 +12,10 @@ import {
 } from '../../../kube/quotas';
 import { timestamp } from '../../../kube/time';
 import type { KubeList, KubeObject, Pod, Service } from '../../../kube/types';
+import { type Cache, known, knownIn } from './caches';
 import { discover } from './namespace';
-import { type Cache, known, knownIn, updating } from './owning';
-import { ask, controller, type Desk, type Job, must, type Sync } from './syncing';
+import { updating } from './owning';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
 /**
  * Puts a quota into force by writing its status, and counts anew when something has gone. What comes is charged by
@@ -66,7 +67,7 @@ function frees({ type, object, before }: Change, time: string): boolean {
   );
 }
 
-function* sync(job: Job<null>): Sync {
+function* sync(job: SyncContext<null>): Sync {
   const quota = known(job.caches, 'resourcequotas', job.key);
   if (quota === null) return;
   const { hard = {} } = quota.spec;
@@ -101,7 +102,7 @@ function* sync(job: Job<null>): Sync {
 
 /** The real one watches every kind from its start; this one from the first quota that names it. null = it is not served. */
 function* objectsOf(
-  job: Job<null>,
+  job: SyncContext<null>,
   resource: string,
   namespace = '',
 ): Sync<readonly KubeObject[] | null> {

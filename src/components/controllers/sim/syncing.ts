@@ -36,6 +36,7 @@ import type {
   Worker,
   WorkerStage,
 } from '../types';
+import type { Cache, Kinds } from './caches';
 
 /**
  * How controllers work: changes put keys into a queue, workers take one after the other and make what there is into
@@ -62,14 +63,14 @@ export interface Controller<M = unknown> {
   /** What it begins with. */
   readonly memory: M;
   /** What it does about a change, by the names of the caches that it follows. */
-  readonly hears: Readonly<Record<string, (change: Change<never>, desk: Desk<M>) => void>>;
+  readonly hears: { readonly [C in Cache]?: (change: Change<Kinds[C]>, desk: Desk<M>) => void };
   /** The same for caches that a sync has begun. */
   readonly hearsOwn?: (change: Change, desk: Desk<M>) => void;
   /** Whether its workers have to wait for one of these. */
   readonly awaitsOwn?: (desk: Desk<M>) => boolean;
   /** Caches that it only looks into. */
-  readonly reads?: readonly string[];
-  sync(job: Job<M>): Sync;
+  readonly reads?: readonly Cache[];
+  sync(job: SyncContext<M>): Sync;
 }
 
 /** No object can have this key. */
@@ -95,7 +96,7 @@ export interface Desk<M = unknown> extends Surroundings {
 }
 
 /** What it can do in a sync. Caches and memory are those of its beginning. */
-export interface Job<M = unknown> extends Desk<M> {
+export interface SyncContext<M = unknown> extends Desk<M> {
   readonly key: string;
   /** The caches as they were at its last answer, for a sync that looks a second time. */
   readonly newest: Caches;
@@ -357,7 +358,7 @@ interface Outcome {
 const waitingRuns = new WeakMap<readonly Heard[], Run>();
 
 /** A sync while it runs. */
-class Run implements Job {
+class Run implements SyncContext {
   outcome: Outcome | null = null;
   /** What it does counts: it is not only being brought back to where it was. */
   private isLive = false;

@@ -5,9 +5,10 @@ import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import type { Node, Pod, Taint, Toleration } from '../../../kube/types';
 import { isFor } from '../../scheduler/sim/taints';
-import { getting, known } from './owning';
+import { known } from './caches';
+import { getting } from './owning';
 import { dismiss, disruption, podsOn } from './pods';
-import { ask, controller, type Desk, type Job, type Sync } from './syncing';
+import { ask, controller, type Desk, type Sync, type SyncContext } from './syncing';
 
 /** Deletes pods that do not tolerate a NoExecute taint of their node, or not any longer (pkg/controller/tainteviction). */
 export const taintEvictionController = controller<Plans>({
@@ -63,7 +64,7 @@ function toleratedFor({ spec }: Pod, node: Node | null): number | null {
 }
 
 /** processPodOnNode. A time that is set stays as it is, whatever becomes of the seconds or of the Node. */
-function* sync(job: Job<Plans>): Sync {
+function* sync(job: SyncContext<Plans>): Sync {
   const { key, now } = job;
   const pod = known(job.caches, 'pods', key);
   const node = pod && nodeOf(job, pod);
@@ -86,7 +87,7 @@ function* sync(job: Job<Plans>): Sync {
 }
 
 /** The plan is over, one way or the other. Its Event names no uid, so `kubectl describe` does not find it. */
-function close(job: Job<Plans>, words: string): void {
+function close(job: SyncContext<Plans>, words: string): void {
   const { key } = job;
   const [namespace = '', name = ''] = key.split('/');
   job.remember((plans) => plans.without(key));
@@ -98,7 +99,7 @@ function close(job: Job<Plans>, words: string): void {
   );
 }
 
-function* evict(job: Job<Plans>, { spec }: Pod): Sync {
+function* evict(job: SyncContext<Plans>, { spec }: Pod): Sync {
   job.note('evicted', { pod: job.key, node: spec.nodeName });
   close(job, 'Marking for deletion');
   for (let tries = 0; tries < TRIES; tries += 1) {

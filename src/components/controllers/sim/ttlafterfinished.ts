@@ -3,8 +3,9 @@ import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { type BatchJob, endOf } from '../../../kube/jobs';
 import { sinceStart } from '../../../kube/time';
-import { getting, known } from './owning';
-import { ask, controller, type Desk, type Job, must } from './syncing';
+import { known } from './caches';
+import { getting } from './owning';
+import { ask, controller, type Desk, must, type SyncContext } from './syncing';
 
 /** Deletes a Job, pods first, `ttlSecondsAfterFinished` after its end (pkg/controller/ttlafterfinished). */
 export const ttlAfterFinishedController = controller<null>({
@@ -42,7 +43,7 @@ export function timeToLive(
 }
 
 /** If it will be, its key comes again then. */
-function isDue(work: Job<null>, job: BatchJob | null): boolean {
+function isDue(work: SyncContext<null>, job: BatchJob | null): boolean {
   const left = job && timeToLive(job, work);
   if (left !== null && left > 0) work.queue(work.key, left);
   return left !== null && left <= 0;

@@ -1,7 +1,7 @@
 import type { Autoscalers } from '../../../../src/components/controllers/autoscaling';
 import { flagsOf } from '../../../../src/components/controllers/managerFlags';
 import { autoscalerController } from '../../../../src/components/controllers/sim/podautoscaler';
-import type { Job } from '../../../../src/components/controllers/sim/syncing';
+import type { SyncContext } from '../../../../src/components/controllers/sim/syncing';
 import { SortedMap } from '../../../../src/kernel/sortedMap';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
 import { timestamp } from '../../../../src/kube/time';
@@ -81,7 +81,7 @@ export function desiredReplicas(given: Measured) {
     queue: unheard,
     report: unheard,
     note: unheard,
-  } as unknown as Job);
+  } as unknown as SyncContext);
   for (let wish = sync.next().value; wish?.type === 'ask'; ) {
     const { path, body } = wish.ask;
     const there = path.endsWith('/scale') ? scale : path.endsWith('/status') ? hpa : { items };

@@ -28,7 +28,8 @@ import { validatingAdmissionPolicy } from './validatingAdmissionPolicy';
 import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './webhooks';
 
 /** In the order in which the server runs them, whatever the order of its flags (pkg/kubeapiserver/options/plugins.go). */
-const PLUGINS: readonly Plugin[] = [
+export const PLUGINS: readonly Plugin[] = [
+  { name: 'AlwaysAdmit', isOptional: true },
   namespaceAutoProvision,
   namespaceLifecycle,
   namespaceExists,

@@ -4,25 +4,17 @@ import type { Change } from '../../../../kube/client/informer';
 import { type BatchJob, type CronJob, endOf } from '../../../../kube/jobs';
 import { isSince } from '../../../../kube/release';
 import type { ObjectReference } from '../../../../kube/types';
-import {
-  controllerOf,
-  getting,
-  known,
-  knownIn,
-  RESOURCES,
-  referenceOf,
-  resolved,
-  updating,
-} from '../owning';
+import { controllerOf, known, knownIn, RESOURCES, resolved } from '../caches';
+import { getting, referenceOf, updating } from '../owning';
 import {
   ask,
   controller,
   type Desk,
   fail,
   isTerminating,
-  type Job,
   must,
   type Sync,
+  type SyncContext,
 } from '../syncing';
 import { calendarOf, type Next, unmet, zoned, zoneOf } from './calendar';
 
@@ -51,7 +43,7 @@ export const cronJobController = controller<null>({
 
 /** The status that a sync works on: it is written once, at the end, also after an error. */
 interface Books {
-  readonly job: Job<null>;
+  readonly job: SyncContext<null>;
   readonly cron: CronJob;
   status: CronJob['status'];
   /** The server has shown a newer CronJob than the cache, whose arrival brings another sync. */
@@ -62,7 +54,7 @@ interface Books {
 const MARGIN = 100_000;
 const MISSED_MOST = 100;
 
-function* sync(job: Job<null>): Sync {
+function* sync(job: SyncContext<null>): Sync {
   const cron = known(job.caches, 'cronjobs', job.key);
   if (cron === null) return;
   const { metadata, status } = cron;

@@ -6,6 +6,15 @@ import type { Change } from '../../../../kube/client/informer';
 import { selects } from '../../../../kube/labelSelectors';
 import type { ControllerRevision, DaemonSet, KubeObject, Node, Pod } from '../../../../kube/types';
 import {
+  allKnown,
+  controlledBy,
+  controllerOf,
+  known,
+  knownIn,
+  orphansIn,
+  resolved,
+} from '../caches';
+import {
   beyondLimit,
   discard,
   hashOf,
@@ -15,20 +24,7 @@ import {
   rewrite,
   snapshot,
 } from '../controllerRevisions';
-import {
-  aggregated,
-  allKnown,
-  claim,
-  controlledBy,
-  controllerOf,
-  getting,
-  known,
-  knownIn,
-  orphansIn,
-  patching,
-  resolved,
-  updating,
-} from '../owning';
+import { aggregated, claim, getting, patching, updating } from '../owning';
 import {
   createPod,
   deletePod,
@@ -39,7 +35,16 @@ import {
   lower,
   slowStart,
 } from '../pods';
-import { ask, controller, type Desk, fail, type Job, must, type Sync, together } from '../syncing';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  must,
+  type Sync,
+  type SyncContext,
+  together,
+} from '../syncing';
 import {
   fitOf,
   isStaying,
@@ -137,7 +142,7 @@ function hearNode({ type, object, before }: Change<Node>, desk: Desk<Memory>): v
   }
 }
 
-function* sync(job: Job<Memory>): Sync {
+function* sync(job: SyncContext<Memory>): Sync {
   const { caches, key } = job;
   const set = known(caches, 'daemonsets', key);
   if (set === null || set.metadata.deletionTimestamp !== undefined) return;
@@ -176,7 +181,7 @@ function* sync(job: Job<Memory>): Sync {
 
 /** Afterwards the template has exactly one revision, and that has the highest number (constructHistory). */
 function* historyOf(
-  job: Job<Memory>,
+  job: SyncContext<Memory>,
   set: DaemonSet,
   pods: readonly Pod[],
 ): Sync<{ hash: string; old: ControllerRevision[] }> {
@@ -212,7 +217,7 @@ function* writeDown(set: DaemonSet, revision: number): Sync<string> {
 }
 
 /** An update goes on only when there is nothing to mend. */
-function planOf(job: Job<Memory>, survey: Survey): Plan {
+function planOf(job: SyncContext<Memory>, survey: Survey): Plan {
   const { set, posts } = survey;
   const { create, remove } = staffing(survey);
   const ended = posts
@@ -225,7 +230,12 @@ function planOf(job: Job<Memory>, survey: Survey): Plan {
 }
 
 /** Those of a node's ended pods that make way now: each failed one later than the one before. */
-function endedOn(job: Job<Memory>, set: DaemonSet, node: string, pods: readonly Pod[]): Pod[] {
+function endedOn(
+  job: SyncContext<Memory>,
+  set: DaemonSet,
+  node: string,
+  pods: readonly Pod[],
+): Pod[] {
   const succeeded = pods.filter(({ status }) => status.phase === 'Succeeded');
   for (const pod of succeeded)
     job.report(
@@ -256,7 +266,7 @@ function endedOn(job: Job<Memory>, set: DaemonSet, node: string, pods: readonly 
 }
 
 /** Gives what has gone wrong (syncNodes). */
-function* carryOut(job: Job<Memory>, survey: Survey, plan: Plan): Sync<string> {
+function* carryOut(job: SyncContext<Memory>, survey: Survey, plan: Plan): Sync<string> {
   const { key, now } = job;
   const { set } = survey;
   const [nodes, pods] = [plan.create.slice(0, BURST), plan.remove.slice(0, BURST)];

@@ -12,7 +12,7 @@ import { tolerates } from '../../../scheduler/sim/taints';
 import { hashOf, REVISION_HASH } from '../controllerRevisions';
 import { partOf } from '../deployment/rollout';
 import { hasEnded, isActive, isReady, untilAvailable } from '../pods';
-import type { Job } from '../syncing';
+import type { SyncContext } from '../syncing';
 
 /** Which pods a DaemonSet wants where: rules without requests (pkg/controller/daemon: update.go, util). */
 
@@ -31,7 +31,7 @@ export interface Post extends Fit {
 }
 
 /** What one sync goes by. */
-export interface Survey extends Pick<Job, 'now' | 'epoch'> {
+export interface Survey extends Pick<SyncContext, 'now' | 'epoch'> {
   readonly set: DaemonSet;
   /** Of its template as it is now. */
   readonly hash: string;

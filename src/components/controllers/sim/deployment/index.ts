@@ -6,7 +6,6 @@ import { selects } from '../../../../kube/labelSelectors';
 import { isSince } from '../../../../kube/release';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../../kube/types';
 import {
-  claim,
   controlledBy,
   controllerOf,
   known,
@@ -14,17 +13,17 @@ import {
   orphansIn,
   RESOURCES,
   resolved,
-  updating,
-} from '../owning';
+} from '../caches';
+import { claim, updating } from '../owning';
 import {
   ask,
   controller,
   type Desk,
   fail,
   isTerminating,
-  type Job,
   must,
   type Sync,
+  type SyncContext,
 } from '../syncing';
 import {
   conditionOf,
@@ -102,7 +101,7 @@ function hearPod({ type, object }: Change<Pod>, desk: Desk<null>): void {
   if (owner?.spec.strategy.type === 'Recreate') desk.queue(keyOf(owner));
 }
 
-type DeploymentJob = Job<null>;
+type DeploymentJob = SyncContext<null>;
 
 function* sync(job: DeploymentJob): Sync {
   const found = known(job.caches, 'deployments', job.key);

@@ -6,9 +6,9 @@ import type { Change } from '../../../../kube/client/informer';
 import type { EndpointPort } from '../../../../kube/endpoints';
 import { selects } from '../../../../kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
-import { type Cache, known, knownIn, RESOURCES } from '../owning';
+import { type Cache, known, knownIn, RESOURCES } from '../caches';
 import { hasEnded, isReady } from '../pods';
-import { type Controller, controller, type Desk, type Job, type Sync } from '../syncing';
+import { type Controller, controller, type Desk, type Sync, type SyncContext } from '../syncing';
 
 /** Which pods stand behind a Service: what both controllers of endpoints share (k8s.io/endpointslice/util). */
 
@@ -21,7 +21,7 @@ export interface Records<W> {
 }
 
 interface Publisher<W> extends Omit<Controller<Records<W>>, 'retries' | 'memory' | 'sync'> {
-  publish(job: Job<Records<W>>, service: Service, pods: readonly Pod[]): Sync;
+  publish(job: SyncContext<Records<W>>, service: Service, pods: readonly Pod[]): Sync;
   /** When the Service has gone; absent = that is left to the garbage collector. */
   withdraw?(key: string): Sync;
 }
@@ -136,7 +136,11 @@ export function labelsFrom({ metadata, spec }: Service): Labels {
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 
 /** The annotation with the earliest change since the last sync; a pod that has gone leaves none (TriggerTimeTracker). */
-export function triggered<W>(job: Job<Records<W>>, service: Service, pods: readonly Pod[]): Labels {
+export function triggered<W>(
+  job: SyncContext<Records<W>>,
+  service: Service,
+  pods: readonly Pod[],
+): Labels {
   const before = job.memory.triggers.get(job.key);
   const times = pods.map(({ metadata, status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');

@@ -9,17 +9,10 @@ import {
   SERVICE_NAME,
 } from '../../../../kube/endpoints';
 import type { Labels, Pod, Service } from '../../../../kube/types';
-import {
-  aggregated,
-  controllerOf,
-  getting,
-  known,
-  knownIn,
-  referenceOf,
-  updating,
-} from '../owning';
+import { controllerOf, known, knownIn } from '../caches';
+import { aggregated, getting, referenceOf, updating } from '../owning';
 import { isReady } from '../pods';
-import { ask, type Desk, fail, isTerminating, type Job, type Sync } from '../syncing';
+import { ask, type Desk, fail, isTerminating, type Sync, type SyncContext } from '../syncing';
 import {
   addressOf,
   creating,
@@ -89,7 +82,7 @@ function hearSlice({ type, object, before }: Change<EndpointSlice>, desk: Desk<M
   if (is !== '' && generation > (desk.memory.written.get(is)?.[uid] ?? 0)) desk.queue(is, SECOND);
 }
 
-function* publish(job: Job<Memory>, service: Service, pods: readonly Pod[]): Sync {
+function* publish(job: SyncContext<Memory>, service: Service, pods: readonly Pod[]): Sync {
   const { key, caches, memory } = job;
   const slices = knownIn(caches, 'endpointslices', service.metadata.namespace).filter(
     (slice) => serviceOf(slice) === key,
@@ -122,7 +115,7 @@ function portsKey(ports: EndpointSlice['ports']): string {
     .join();
 }
 
-function grouped({ caches, key }: Job<Memory>, service: Service, pods: readonly Pod[]) {
+function grouped({ caches, key }: SyncContext<Memory>, service: Service, pods: readonly Pod[]) {
   const groups = new Map<string, Group>();
   const errors: string[] = [];
   for (const pod of pods.filter((one) => isListed(one, true))) {
@@ -254,7 +247,7 @@ const ASKS: Readonly<Record<keyof Plan, (slice: EndpointSlice) => Ask>> = {
 };
 
 /** Gives the error at which it has stopped. */
-function* carryOut(job: Job<Memory>, plan: Plan, trigger: Labels): Sync<string[]> {
+function* carryOut(job: SyncContext<Memory>, plan: Plan, trigger: Labels): Sync<string[]> {
   for (const verb of ['create', 'update', 'delete'] as const)
     for (const slice of plan[verb]) {
       const { [TRIGGER_TIME]: _, ...kept } = slice.metadata.annotations ?? {};

@@ -4,9 +4,10 @@ import type { Change } from '../../../../kube/client/informer';
 import type { EndpointPort, Endpoints } from '../../../../kube/endpoints';
 import { isSince } from '../../../../kube/release';
 import type { Pod, Service } from '../../../../kube/types';
-import { getting, known, updating } from '../owning';
+import { known } from '../caches';
+import { getting, updating } from '../owning';
 import { isReady } from '../pods';
-import { ask, fail, isTerminating, type Job, must, type Sync } from '../syncing';
+import { ask, fail, isTerminating, must, type Sync, type SyncContext } from '../syncing';
 import {
   addressOf,
   creating,
@@ -53,7 +54,7 @@ export const endpointsController = publisher<string>({
 const CAPACITY = 1000;
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
 
-function* publish(job: Job<Memory>, service: Service, pods: readonly Pod[]): Sync {
+function* publish(job: SyncContext<Memory>, service: Service, pods: readonly Pod[]): Sync {
   const { key, caches } = job;
   const before = known(caches, 'endpoints', key);
   const version = before?.metadata.resourceVersion ?? '';
@@ -85,7 +86,7 @@ function* publish(job: Job<Memory>, service: Service, pods: readonly Pod[]): Syn
 }
 
 function wanted(
-  job: Job<Memory>,
+  job: SyncContext<Memory>,
   service: Service,
   pods: readonly Pod[],
   before: Endpoints | null,

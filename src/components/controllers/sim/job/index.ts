@@ -7,17 +7,8 @@ import { selects } from '../../../../kube/labelSelectors';
 import { isSince } from '../../../../kube/release';
 import { timestamp } from '../../../../kube/time';
 import type { Condition, Pod } from '../../../../kube/types';
-import {
-  claim,
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
-  patching,
-  resolved,
-  updating,
-} from '../owning';
+import { controlledBy, controllerOf, known, knownIn, orphansIn, resolved } from '../caches';
+import { claim, patching, updating } from '../owning';
 import {
   createPod,
   deletePod,
@@ -29,7 +20,15 @@ import {
   lower,
   slowStart,
 } from '../pods';
-import { ask, controller, type Desk, fail, type Job, type Sync, together } from '../syncing';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  type Sync,
+  type SyncContext,
+  together,
+} from '../syncing';
 import {
   awaitsEnds,
   backOffIn,
@@ -64,7 +63,7 @@ interface Memory {
   readonly notes: SortedMap<Notes>;
 }
 /** One sync. The Job that it is about is called `owner` here. */
-type Work = Job<Memory>;
+type Work = SyncContext<Memory>;
 
 /** Runs pods until enough have succeeded or too many have failed, and counts each once (pkg/controller/job). */
 export const jobController = controller<Memory>({

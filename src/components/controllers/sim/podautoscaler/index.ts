@@ -22,8 +22,9 @@ import {
   type Average,
   type Reckoning,
 } from '../../autoscaling';
-import { known, knownIn, updating } from '../owning';
-import { ask, controller, type Desk, type Job, type Sync } from '../syncing';
+import { known, knownIn } from '../caches';
+import { updating } from '../owning';
+import { ask, controller, type Desk, type Sync, type SyncContext } from '../syncing';
 import { averageOf, failedAverage, type Terms, tempered } from './arithmetic';
 
 const CACHE = 'horizontalpodautoscalers';
@@ -61,12 +62,12 @@ interface Scale extends KubeObject {
 
 /** One look at one autoscaler, and the status that grows during it. */
 interface Look {
-  readonly job: Job<Autoscalers>;
+  readonly job: SyncContext<Autoscalers>;
   readonly hpa: Autoscaler;
   status: Autoscaler['status'];
 }
 
-function* sync(job: Job<Autoscalers>): Sync {
+function* sync(job: SyncContext<Autoscalers>): Sync {
   const hpa = known(job.caches, CACHE, job.key);
   if (hpa === null) {
     job.remember((all) => all.without(job.key));

@@ -8,16 +8,17 @@ import type {
   Pod,
   StatefulSet,
 } from '../../../../kube/types';
+import { known, RESOURCES } from '../caches';
 import { REVISION_HASH } from '../controllerRevisions';
-import { aggregated, known, RESOURCES, referenceOf, updating } from '../owning';
-import { ask, type Job, type Sync } from '../syncing';
+import { aggregated, referenceOf, updating } from '../owning';
+import { ask, type Sync, type SyncContext } from '../syncing';
 
 /**
  * What belongs to a number: a pod's name and its claims (pkg/controller/statefulset, stateful_pod_control.go and
  * stateful_set_utils.go). What is done here gives its error; '' = none.
  */
 
-type SetJob = Pick<Job, 'caches' | 'report'>;
+type SetJob = Pick<SyncContext, 'caches' | 'report'>;
 const CLAIMS = 'persistentvolumeclaims';
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 

@@ -4,21 +4,12 @@ import type { Change } from '../../../../kube/client/informer';
 import { selects } from '../../../../kube/labelSelectors';
 import { isEnabled } from '../../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../../kube/types';
+import { controlledBy, controllerOf, known, knownIn, orphansIn, resolved } from '../caches';
 import { discard, hashOf, isCurrent, revisionsOf, rewrite, snapshot } from '../controllerRevisions';
 import { partOf } from '../deployment/rollout';
-import {
-  aggregated,
-  claim,
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
-  resolved,
-  updating,
-} from '../owning';
+import { aggregated, claim, updating } from '../owning';
 import { hasEnded, isReady, slowStart, untilAvailable } from '../pods';
-import { ask, controller, type Desk, fail, type Job, type Sync } from '../syncing';
+import { ask, controller, type Desk, fail, type Sync, type SyncContext } from '../syncing';
 import {
   createClaims,
   createMember,
@@ -63,7 +54,7 @@ function hearPod({ type, object: pod, before }: Change<Pod>, desk: Desk<null>): 
 }
 
 interface Look {
-  readonly job: Job<null>;
+  readonly job: SyncContext<null>;
   readonly set: StatefulSet;
   readonly pods: readonly Pod[];
   /** The version before the update, and the one of the template; mostly the same. */
@@ -78,7 +69,7 @@ interface Look {
 /** An error; '' = go on; null = nothing is wrong, but whoever keeps the order has to wait here. */
 type Step = Sync<string | null>;
 
-function* sync(job: Job<null>): Sync {
+function* sync(job: SyncContext<null>): Sync {
   const { caches, key } = job;
   const set = known(caches, CACHE, key);
   if (set === null) return;
