@@ -46,7 +46,12 @@ timeline:
 moments:
   renews:
     when:
-      event: &renewal { type: ApiRequest, from: controller-manager-1, where: { resource: leases, verb: update } }
+      event:
+        &renewal {
+          type: ApiRequest,
+          from: controller-manager-1,
+          where: { resource: leases, verb: update },
+        }
       after: both
   again: { when: { event: *renewal, after: renews } }
   elected: { when: { event: { type: elected }, after: killed } }
@@ -99,7 +104,8 @@ lesson:
             ko: 리스가 끝나기 전에는 시작할 수 없어요.
         - text: { en: In 15 to 20 s, ko: 15~20초쯤 뒤에 }
           if: { moment: made }
-          because: { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
+          because:
+            { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
         - text: { en: Never, ko: "안 돼요, 아무도 못 봤으니까요" }
           because:
             en: Whoever takes over counts the pods anew.

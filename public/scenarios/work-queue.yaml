@@ -102,19 +102,22 @@ lesson:
     ask:
       kind: choice
       at: queue
-      question: { en: How often is its name in the queue now?, ko: 지금 큐에는 그 이름이 몇 번 있을까요? }
+      question:
+        { en: How often is its name in the queue now?, ko: 지금 큐에는 그 이름이 몇 번 있을까요? }
       reveal: 17900ms
       options:
         - text: { en: Five times, ko: 다섯 번 }
           if: { at: reveal, path: *waiting, equals: 5 }
           because:
-            { en: "It keeps names, and each name once.", ko: "큐에는 이름만, 그것도 한 번씩만 있어요." }
+            {
+              en: "It keeps names, and each name once.",
+              ko: "큐에는 이름만, 그것도 한 번씩만 있어요.",
+            }
         - text: { en: Once, ko: 한 번 }
           if: { at: reveal, path: *waiting, equals: 1 }
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Not at all: the worker has it", ko: "없어요, 워커가 쥐고 있으니까요" }
-          because:
-            { en: Then the changes would be missed., ko: 그러면 그 변화들을 놓치게 돼요. }
+          because: { en: Then the changes would be missed., ko: 그러면 그 변화들을 놓치게 돼요. }
   - stop: 17900ms
     answers: true
     show: [changes, queue, keys, worker, counts]

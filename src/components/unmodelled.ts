@@ -1,9 +1,11 @@
-import { FLAG_NAMES } from './apiserver/commandLine';
+import { nanosOf } from '../kube/quantity';
+import { FEATURE_GATES } from '../kube/release';
+import { FLAG_NAMES, removedIn } from './apiserver/commandLine';
 import { isForManager } from './apiserver/verbs';
 import type { Refused } from './contract';
 import { MANAGER_FLAGS } from './controllers/flagNames';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
-import { guessIn } from './kubelet/sim/software';
+import { type Guess, guessesIn } from './kubelet/sim/software';
 import type { KubeSpec } from './spec';
 import type { Deed } from './verb';
 
@@ -76,6 +78,25 @@ function idle(which: Idleness, en: string, ko: string): Gap[] {
   }));
 }
 
+function guess(which: Guess, en: readonly [string, string], ko: typeof en): Gap {
+  const statementOf = (container: unknown) => {
+    const [image = ''] = textsAt(container, 'image');
+    return guessesIn(image, textsAt(container, 'command'), textsAt(container, 'args'))[which];
+  };
+  return {
+    at: /^Pod\.spec\.(initC|c)ontainers\.\d+\.(command|args)\.0$/,
+    unless: (_, __, container) => statementOf(container) === undefined,
+    en: (_, container) => [
+      `No program really runs, so "${statementOf(container)}" is taken ${en[0]}`,
+      en[1],
+    ],
+    ko: (_, container) => [
+      `프로그램을 실제로 실행하지 않아서 "${statementOf(container)}" 명령은 ${ko[0]} 것으로 쳐요`,
+      ko[1],
+    ],
+  };
+}
+
 const GAPS: readonly Gap[] = [
   ...idle('withoutEffect', 'without effect', '아무 효과가 없어요'),
   ...idle(
@@ -140,6 +161,17 @@ const GAPS: readonly Gap[] = [
       `cpu와 memory만 측정해서 "${name}" 값은 알 수 없어요`,
       '실제 클러스터에서도 어댑터가 필요해요',
     ],
+  },
+  {
+    at: /^(?!Pod\.metadata\.).*\.annotations\.orrery\/load$/,
+    en: () => ['orrery/load has no effect here', 'annotate pods, or their template'],
+    ko: () => ['orrery/load는 이 자리에서는 효과가 없어요', '파드나 파드 템플릿에 붙이세요'],
+  },
+  {
+    at: /^Pod\.metadata\.annotations\.orrery\/load$/,
+    unless: (cpu) => (nanosOf(cpu) ?? -1n) >= 0n,
+    en: (cpu) => [`"${cpu}" is no amount of CPU, so there is no load`, 'write one such as 600m'],
+    ko: (cpu) => [`"${cpu}" 값은 CPU 양이 아니라서 부하가 없어요`, '600m처럼 적으세요'],
   },
   {
     at: /^Secret\.type$/,
@@ -258,18 +290,32 @@ const GAPS: readonly Gap[] = [
       '실제 인터프리터는 입력이 없으면 바로 끝나요',
     ],
   },
-  {
-    at: /^Pod\.spec\.(initC|c)ontainers\.\d+\.(command|args)\.0$/,
-    unless: (_, __, container) => guessOf(container) === null,
-    en: (_, container) => [
-      `No program really runs, so "${guessOf(container)}" is taken to run for ever`,
-      'a real one may end, fail or not be found',
+  guess(
+    'runs',
+    ['to run for ever', 'a real one may end, fail or not be found'],
+    ['끝없이 도는', '실제로는 끝나거나, 실패하거나, 없는 명령일 수 있어요'],
+  ),
+  guess(
+    'idles',
+    [
+      'to run for ever and of itself uses no CPU, memory or disk',
+      'give its image "uses" under cluster.images in the scenario',
     ],
-    ko: (_, container) => [
-      `프로그램을 실제로 실행하지 않아서 "${guessOf(container)}" 명령은 끝없이 도는 것으로 쳐요`,
-      '실제로는 끝나거나, 실패하거나, 없는 명령일 수 있어요',
+    [
+      'CPU, 메모리, 디스크를 쓰지 않고 끝없이 도는',
+      '사용량은 시나리오의 cluster.images에서 그 이미지의 uses에 적으세요',
     ],
-  },
+  ),
+  guess(
+    'succeeds',
+    ['to succeed at once', "a real one may fail; for a failure write sh -c 'exit 1'"],
+    ['바로 성공하는', "실제로는 실패할 수 있어요. 실패하게 하려면 sh -c 'exit 1'을 쓰세요"],
+  ),
+  guess(
+    'exists',
+    ['to exist', 'busybox and alpine come with sh alone, so a real container may not start'],
+    ['있는', 'busybox와 alpine에는 sh만 있어서 실제 컨테이너는 시작하지 못할 수 있어요'],
+  ),
   {
     at: /^Pod\.spec\.(.*\.)?securityContext\.runAsNonRoot$/,
     unless: (value, _, holder) =>
@@ -356,11 +402,6 @@ function textsAt(holder: unknown, ...fields: readonly string[]): string[] {
   );
 }
 
-function guessOf(container: unknown): string | null {
-  const [image = ''] = textsAt(container, 'image');
-  return guessIn(image, textsAt(container, 'command'), textsAt(container, 'args'));
-}
-
 function once(found: readonly Refused[]): Refused[] {
   return found.filter(({ message }, i) => found.findIndex((one) => one.message === message) === i);
 }
@@ -400,12 +441,36 @@ interface Written {
   readonly timeline: readonly { readonly action: Deed }[];
 }
 
-function idleFlags(flags: object, known: readonly string[], ...path: Refused['path']): Refused[] {
-  const names = Object.keys(flags).filter((name) => !known.includes(name));
-  const message = `Not modelled, so of no effect here: --${names.join(', --')}`;
-  return names.length > 0
-    ? [{ path, message, remedy: 'whether a real server takes them is not checked' }]
-    : [];
+function idleFlags(
+  kube: KubeSpec | null,
+  program: 'apiserver' | 'manager',
+  flags: object,
+  ...path: Refused['path']
+): Refused[] {
+  const known: readonly string[] = program === 'manager' ? MANAGER_FLAGS : FLAG_NAMES;
+  const found: Refused[] = [];
+  const tell = (message: string, remedy: string) => found.push({ path, message, remedy });
+  const others: string[] = [];
+  for (const [name, value] of Object.entries(flags)) {
+    if (value === null || known.includes(name)) continue;
+    if (kube && removedIn(kube.release, program, name))
+      tell(
+        `This release has no --${name} any more, so the program stops with "unknown flag"`,
+        'leave it out',
+      );
+    else if (name === 'feature-gates')
+      tell(
+        '--feature-gates is not read from a command line here',
+        `write featureGates: at the top of the scenario, which knows ${FEATURE_GATES.join(', ')}`,
+      );
+    else others.push(name);
+  }
+  if (others.length > 0)
+    tell(
+      `Not modelled, so of no effect here: --${others.join(', --')}`,
+      'whether a real server takes them is not checked',
+    );
+  return found;
 }
 
 /** Of all flags and manifests of a scenario, each where the document says it first. */
@@ -422,14 +487,15 @@ export function unmodelledIn(
     );
   return once([
     ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
-      idleFlags(flags, FLAG_NAMES, 'cluster', 'apiserver'),
+      idleFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
     ),
-    ...idleFlags(kube?.controllers.line ?? {}, MANAGER_FLAGS, 'cluster', 'controllers'),
+    ...idleFlags(kube, 'manager', kube?.controllers.line ?? {}, 'cluster', 'controllers'),
     ...timeline.flatMap(({ action }, i) =>
       action.do === 'flags'
         ? idleFlags(
+            kube,
+            isForManager(action as object) ? 'manager' : 'apiserver',
             action.set as object,
-            isForManager(action as object) ? MANAGER_FLAGS : FLAG_NAMES,
             'timeline',
             i,
           )

@@ -106,7 +106,7 @@ export default function ActingBar() {
 }
 
 /** Several of one name may differ in this: a Deployment and its Service. */
-const OBJECTS: readonly string[] = ['pod', 'workload', 'node'];
+const OBJECTS: readonly string[] = ['pod', 'workload', 'node', 'listed'];
 
 /** Who is selected, and what can be done to it now. */
 function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boolean) => void }) {

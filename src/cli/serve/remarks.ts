@@ -22,8 +22,13 @@ export function remarked(
     return warning(answer, `A few built-in kinds are not modelled yet; ${LISTED}`);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return answer;
   const gaps = unmodelledOf(body as KubeObject, kube); // a write is answered with its object
-  return warning(answer, ...gaps.map(({ message, remedy }) => `${message}; ${remedy}`));
+  const texts = gaps.map(({ message, remedy }) => `${message}; ${remedy}`);
+  if (code === 201 && info.resource === 'horizontalpodautoscalers') texts.push(LOAD);
+  return warning(answer, ...texts);
 }
+
+const LOAD =
+  'No program really runs, so requests cause no load; set it with kubectl annotate pods -l KEY=VALUE --overwrite orrery/load=600m, or in their template: the ready pods with that annotation share so much CPU';
 
 function warning(answer: ApiResponse, ...texts: readonly string[]): ApiResponse {
   return {

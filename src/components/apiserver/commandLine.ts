@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { isSince, type Release } from '../../kube/release';
 import { nearest, suggestion } from '../suggest';
 import { FLAG_NAMES } from './optionNames';
 
@@ -11,6 +12,55 @@ export type FlagName = (typeof FLAG_NAMES)[number];
 export type Flags<Name extends string = FlagName> = { readonly [N in Name]?: string };
 /** null takes a flag off the command line. */
 export type FlagChanges = Readonly<Record<string, string | null>>;
+
+const OF_BOTH = {
+  address: 24,
+  port: 24,
+  logtostderr: 26,
+  alsologtostderr: 26,
+  'log-dir': 26,
+  'log-file': 26,
+};
+/** Flags that old guides still give, with the first minor release without them. Only 1.34.3 was tried: it refuses all. */
+const REMOVED: Record<'apiserver' | 'manager', Readonly<Record<string, number>>> = {
+  apiserver: {
+    ...OF_BOTH,
+    'basic-auth-file': 19,
+    'kubelet-https': 22,
+    'insecure-port': 24,
+    'insecure-bind-address': 24,
+    'experimental-encryption-provider-config': 24,
+    'target-ram-mb': 24,
+    'service-account-api-audiences': 25,
+    'cloud-provider': 33,
+    'cloud-config': 33,
+  },
+  manager: {
+    ...OF_BOTH,
+    'horizontal-pod-autoscaler-use-rest-clients': 22,
+    'experimental-cluster-signing-duration': 25,
+    'deleting-pods-qps': 25,
+    'deleting-pods-burst': 25,
+    'pod-eviction-timeout': 27,
+    'enable-taint-manager': 27,
+    'horizontal-pod-autoscaler-upscale-delay': 31,
+    'horizontal-pod-autoscaler-downscale-delay': 31,
+  },
+};
+
+export function removedIn(release: Release, program: keyof typeof REMOVED, name: string): boolean {
+  return isSince(release, REMOVED[program][name] ?? Number.POSITIVE_INFINITY);
+}
+
+/** How pflag refuses the first flag that has been removed; null = the line has none. */
+export function unknownFlag(
+  release: Release,
+  program: keyof typeof REMOVED,
+  line: Flags<string>,
+): string | null {
+  const name = Object.keys(line).find((one) => removedIn(release, program, one));
+  return name === undefined ? null : `unknown flag: --${name}`;
+}
 
 const text = v.pipe(v.string(), v.maxLength(2_000));
 

@@ -119,6 +119,11 @@ export interface ListedView {
   readonly gist: string;
   /** Somebody may be waiting because of it. */
   readonly isInTheWay: boolean;
+  /** Only of what can be scaled. */
+  readonly wanted?: number;
+  readonly selector?: WorkloadView['selector'];
+  /** Of an autoscaler: the id of its target. */
+  readonly scales?: string;
 }
 
 export type ObjectView = PodView | WorkloadView | NodeView | ListedView;
@@ -196,6 +201,15 @@ function viewListed(object: Listed): ListedView | null {
     namespace,
     gist,
     isInTheWay,
+    ...((object.kind === 'StatefulSet' || object.kind === 'ReplicationController') && {
+      wanted: object.spec.replicas,
+      selector:
+        (object.kind === 'StatefulSet' ? object.spec.selector.matchLabels : object.spec.selector) ??
+        {},
+    }),
+    ...(object.kind === 'HorizontalPodAutoscaler' && {
+      scales: `${object.spec.scaleTargetRef.kind.toLowerCase()}/${namespace}/${object.spec.scaleTargetRef.name}`,
+    }),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { LeaseTimes } from '../../kube/client/leaderElection';
 import { isSince, type Release } from '../../kube/release';
+import { unknownFlag } from '../apiserver/commandLine';
 import { goDuration, list, truth, type ValuesOf, valuesOf, whole } from '../apiserver/flags';
 import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './flagNames';
 
@@ -76,7 +77,7 @@ export function usualOf(name: ManagerFlag, release: Release): string {
 /** A text = the last words of a manager that does not start. */
 export function flagsOf(line: CommandLine, release: Release): ManagerFlags | string {
   const usual = Object.fromEntries(MANAGER_FLAGS.map((name) => [name, usualOf(name, release)]));
-  const flags = valuesOf(FLAGS, { ...usual, ...line });
+  const flags = unknownFlag(release, 'manager', line) ?? valuesOf(FLAGS, { ...usual, ...line });
   if (typeof flags === 'string') return flags;
   const faults = [...new Set([...unknownIn(flags), ...faultsOfWorkers(flags)])];
   if (faults.length > 0) return faults.length === 1 ? faults.join() : `[${faults.join(', ')}]`;

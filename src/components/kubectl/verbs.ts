@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Ask } from '../../kube/client/apiClient';
 import type { Pod } from '../../kube/types';
-import type { NodeView, PodView, WorkloadView } from '../apiserver/objects';
+import type { ListedView, NodeView, ObjectView, PodView, WorkloadView } from '../apiserver/objects';
 import { integer } from '../values';
 import {
   type Addressed,
@@ -191,6 +191,13 @@ const remove = verb('delete', {
 
 const NOTHING_CHOSEN = { selector: '', first: null };
 
+/** Whoever owns a ReplicaSet sets its size again. */
+function isScalable(one: Entity): one is WorkloadView | (ListedView & { wanted: number }) {
+  return one.kind === 'workload'
+    ? (one as WorkloadView).owner === ''
+    : one.kind === 'listed' && 'wanted' in one;
+}
+
 const scale = verb('scale', {
   on: 'kubernetes',
   about:
@@ -206,10 +213,8 @@ const scale = verb('scale', {
     ko: (action) => `${told(action)} 레플리카 ${action.replicas}개로`,
   },
   offers: (scene) =>
-    objectsIn(scene).flatMap((one) => {
-      const { view } = one;
-      // Whoever owns a ReplicaSet sets its size again.
-      if (view.kind !== 'workload' || view.owner !== '') return [];
+    scene.entities.filter(isScalable).flatMap((view) => {
+      const one = nameable(view);
       return [view.wanted + 1, view.wanted - 1]
         .filter((replicas) => replicas >= 0)
         .map((replicas) =>
@@ -458,7 +463,7 @@ function nodeOf(stored: string | null): string {
 type ObjectInView = PodView | WorkloadView | NodeView;
 
 /** An object in view as commands name it. */
-interface Nameable<V extends ObjectInView = ObjectInView> {
+interface Nameable<V extends ObjectView = ObjectInView> {
   readonly view: V;
   /** `pod/web-1`. */
   readonly object: string;
@@ -481,7 +486,7 @@ function nodesIn({ entities }: Scene, isCordoned: boolean): Nameable<NodeView>[]
     .map(nameable);
 }
 
-function nameable<V extends ObjectInView>(view: V): Nameable<V> {
+function nameable<V extends ObjectView>(view: V): Nameable<V> {
   const object = `${view.id.slice(0, view.id.indexOf('/'))}/${view.name}`;
   const namespace = 'namespace' in view ? view.namespace : 'default';
   const words = namespace === 'default' ? object : `${object} -n ${namespace}`;
@@ -489,7 +494,7 @@ function nameable<V extends ObjectInView>(view: V): Nameable<V> {
 }
 
 function offer(
-  { view: { id } }: Nameable,
+  { view: { id } }: Nameable<ObjectView>,
   given: Pick<Tool, 'name' | 'label' | 'does' | 'instead'> & Pick<Offer, 'line' | 'action'>,
 ): Offer {
   const { line, action, ...tool } = given;

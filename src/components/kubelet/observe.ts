@@ -80,6 +80,7 @@ export function viewKubelet(id: string, state: KubeletState, at: number): Kubele
       }),
     })),
     images: [...machine.images.keys()],
+    ...(state.loads && { loads: state.loads }),
     ...(machine.taken && {
       filled: Object.entries(machine.taken)
         .filter(([, bytes]) => bytes > 0)

@@ -406,6 +406,7 @@ export interface KubeletView {
   readonly pods: readonly NodePodView[];
   /** Full references of the images on its disk. */
   readonly images: readonly string[];
+  readonly loads?: readonly Load[];
   readonly filled?: readonly FillBody['what'][];
 }
 export interface NodePodView {

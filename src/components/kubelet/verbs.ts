@@ -1,8 +1,9 @@
 import * as v from 'valibot';
 import { milliValueOf } from '../../kube/quantity';
 import type { Node } from '../../kube/types';
+import type { ListedView, PodView, WorkloadView } from '../apiserver/objects';
 import { name } from '../values';
-import { type Offer, verb } from '../verb';
+import { type Offer, type Scene, verb } from '../verb';
 import { label, quantity } from './schema';
 import { FAULTS, type KubeletView, type Load, ZONE } from './types';
 
@@ -146,6 +147,41 @@ const load = verb('load', {
     en: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
     ko: ({ label, cpu }) => `${label} 부하 CPU ${cpu}`,
   },
+  offers: (scene) =>
+    scene.entities.flatMap((one) => ('scales' in one ? loadOffers(one as ListedView, scene) : [])),
 });
+
+const LOAD_STEPS = [
+  { name: 'load', by: 500, label: { en: 'More load', ko: '부하 늘리기' } },
+  { name: 'unload', by: -500, label: { en: 'Less load', ko: '부하 줄이기' } },
+];
+
+/** An autoscaler's buttons change the load on its target. */
+function loadOffers({ id, namespace, scales }: ListedView, { entities }: Scene): Offer[] {
+  const target = entities.find((one): one is WorkloadView | ListedView => one.id === scales);
+  const pods = entities.filter((one): one is PodView => one.id.startsWith(`pod/${namespace}/`));
+  const reach = ([key, value]: [string, string]) =>
+    pods.filter(({ labels }) => labels[key] === value).length;
+  // A load names one label: the one that has a load already, or else the one that the fewest strangers have too.
+  const own = Object.entries(target?.selector ?? {})
+    .sort((a, b) => reach(a) - reach(b))
+    .map((one) => one.join('='));
+  const before = entities
+    .find((one): one is KubeletView => one.kind === 'kubelet' && 'loads' in one)
+    ?.loads?.find((one) => one.namespace === namespace && own.includes(one.label));
+  const { label: on = own[0], milliCpu = 0 } = before ?? {};
+  if (!v.is(label, on)) return [];
+  return LOAD_STEPS.filter(({ by }) => by > 0 || milliCpu > 0).map(({ by, ...tool }) => {
+    const cpu = `${Math.max(0, milliCpu + by)}m`;
+    const line = { en: `Set the load on ${on} to ${cpu} CPU`, ko: `${on} 부하 CPU ${cpu}` };
+    return {
+      id: `${tool.name}/${id}`,
+      line,
+      find: 'load hpa autoscaler',
+      action: { do: 'load', label: on, namespace, cpu },
+      tool: { ...tool, entity: id, does: line, because: null },
+    };
+  });
+}
 
 export const kubeletVerbs = [load, power, afflict, fill] as const;

@@ -516,6 +516,18 @@ test('a full disk costs unused images and all pods but critical ones; a soft thr
   expect(cluster.pod('deaf')?.status.reason).toBe('Evicted');
 });
 
+test('each node tells of pressure at a phase of its own, within one period', () => {
+  const cluster = new Nodes(TROUBLED);
+  cluster.until(9);
+  for (const node of ['node-a', 'node-b']) fill(cluster, 'memory', '50Mi', node);
+  cluster.until(20.3);
+  const told = cluster.events.filter(({ notes }) =>
+    notes.some(({ data }) => data.reason === 'NodeHasInsufficientMemory'),
+  );
+  expect(new Set(told.map(({ at }) => at)).size).toBe(2);
+  expect(told[0]?.at).toBeLessThan(19e6);
+});
+
 test('each fault of a running pod has its own consequence', () => {
   const cluster = new Nodes(TROUBLED);
   const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 2, failureThreshold: 1 };

@@ -91,6 +91,18 @@ it.each([
   expect(flagsOf(line, RELEASE)).toBe(words);
 });
 
+it('stops at a flag that its release has lost, as an API server does', () => {
+  const line = { controllers: '*', 'pod-eviction-timeout': '30s' };
+  expect(flagsOf(line, RELEASE)).toBe('unknown flag: --pod-eviction-timeout');
+  expect(flagsOf(line, { ...RELEASE, minor: 26 })).toBeTypeOf('object');
+  const cluster = restarted({});
+  cluster.act({ do: 'flags', set: { 'insecure-port': '0' } });
+  cluster.for(1.5);
+  expect(JSON.stringify(cluster.events.flatMap(({ notes }) => notes))).toContain(
+    'unknown flag: --insecure-port',
+  );
+});
+
 describe('--controllers', () => {
   const on = (controllers: string, minor = 34) =>
     CONTROLLERS.map(({ name }) => name).filter((name) =>

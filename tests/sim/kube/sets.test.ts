@@ -1,12 +1,19 @@
 import { describe, expect, test } from 'vitest';
+import { remarked } from '../../../src/cli/serve/remarks';
+import { viewObjects } from '../../../src/components/apiserver/objects';
 import { AUTOSCALER, type Autoscalers } from '../../../src/components/controllers/autoscaling';
 import {
   type Terms,
   tempered,
 } from '../../../src/components/controllers/sim/podautoscaler/arithmetic';
 import type { ControllersState } from '../../../src/components/controllers/types';
+import { viewKubelet } from '../../../src/components/kubelet/observe';
+import type { KubeletState } from '../../../src/components/kubelet/types';
+import { offersOf, type ViewObject } from '../../../src/components/list';
+import type { ApiResponse } from '../../../src/kube/api';
 import type { Autoscaler } from '../../../src/kube/autoscalers';
 import type { KubeEvent, Pod, StatefulSet } from '../../../src/kube/types';
+import { sceneOf } from '../../../src/store/selectors';
 import { desiredReplicas } from '../../conformance/drivers/controllers/autoscaler';
 import { autoscaler, KubeCluster, web } from '../../support/kubeCluster';
 
@@ -228,4 +235,38 @@ describe('an autoscaler', () => {
       'New size: 1; reason: All metrics below target',
     ]);
   });
+});
+
+test('load comes from an annotation, of which an autoscaler tells, and from its buttons', () => {
+  const post = {
+    method: 'POST',
+    path: '/apis/autoscaling/v2/namespaces/a/horizontalpodautoscalers',
+  } as const;
+  const scaler = autoscaler(1, 5);
+  expect(
+    remarked(post, { code: 201, body: scaler } as ApiResponse, null).warnings?.join(),
+  ).toContain('orrery/load=');
+  const cluster = base.fork();
+  const kubelets = () =>
+    ['kubelet/node-a', 'kubelet/node-b'].map((id) =>
+      viewKubelet(id, cluster.stateOf<KubeletState>(id), cluster.events.at(-1)?.at ?? 0),
+    );
+  const used = () => kubelets().flatMap(({ pods }) => pods.map(({ cpu }) => cpu.used));
+  const press = (id: string, seconds = 0.2) => {
+    const seen = new Map<string, ViewObject>(viewObjects(cluster.world));
+    for (const one of kubelets()) seen.set(one.id, one);
+    const offer = offersOf(sceneOf(seen)).find((one) => one.id === `${id}/default/web`);
+    if (offer === undefined) throw new Error(`${id} is not offered`);
+    cluster.act(offer.action);
+    cluster.for(seconds);
+    return used();
+  };
+  const set = { ...web(1), kind: 'StatefulSet' };
+  Object.assign(set.spec.template.metadata, { annotations: { 'orrery/load': '600m' } });
+  scaler.spec.scaleTargetRef.kind = set.kind;
+  apply(cluster, 5, set, scaler);
+  expect(used()).toEqual([600]);
+  expect(press('grow/statefulset', 5)).toEqual([300, 300]);
+  expect(press('load/horizontalpodautoscaler')).toEqual([550, 550]);
+  expect(press('unload/horizontalpodautoscaler')).toEqual([300, 300]);
 });

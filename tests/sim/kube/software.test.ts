@@ -15,6 +15,8 @@ describe('what a container does is told by its command, or by its image', () => 
     ['echo hello && sleep 2 && false', 2, 1],
     ['false || exit 7', 0, 7],
     ['false && sleep 9', 0, 1],
+    ['false; exit $?', 0, 1],
+    ['set -eu; false || sleep 1; false; sleep 9', 1, 1],
     ["echo 'a; sleep 9'", 0, 0],
   ])('%s', (script, seconds, exitCode) => {
     expect(sh(script).ends).toEqual({ after: seconds * 1e6, exitCode });
@@ -104,6 +106,22 @@ test.each([
   ['password', { image: 'postgres:16' }, { env: [{ name: 'POSTGRES_PASSWORD' }] }],
   ['without a command', { image: 'python' }, { command: ['sleep', '9'] }],
   ['"sleep 3600"', { command: ['sleep 3600'] }, { command: ['sleep', '3600'] }],
+  ['"cat /nope" is taken to succeed', { args: ['cat', '/nope'] }, { args: ['echo', '/nope'] }],
+  ['"bash" is taken to exist', { args: ['bash', '-c', 'true'] }, { image: 'debian' }],
+  ...(
+    [
+      ['to succeed', 'exit $((1+1))', 'exit 2'],
+      ['to succeed', 'curl -f http://nope && echo ok', 'curl -f http://nope; echo ok'],
+      ['to succeed', 'set -e; ls /nope; true', 'set -e; ls -l; true'],
+      ['to succeed', 'echo a | grep b', 'echo "a | grep b"'],
+      ['uses no CPU', 'stress --vm 1', 'true'],
+      ['uses no CPU', 'while :; do :; done', 'while :; do sleep 1; done'],
+    ] as const
+  ).map(([said, a, b]): [string, object, object] => [
+    said,
+    { args: ['sh', '-c', a] },
+    { args: ['sh', '-c', b] },
+  ]),
   ['"/nope"', { args: ['/nope'] }, { image: 'nginx' }],
   [
     '"until nslookup db"',

@@ -253,3 +253,15 @@ timeline:
     'timeline.0.objects.0.spec.template.spec.containers.3.image',
   ]);
 });
+
+test('a removed flag and --feature-gates are not just called unmodelled', () => {
+  const scenario = read(`apiVersion: orrery/v1
+kind: Scenario
+metadata: {name: gaps, title: Gaps}
+cluster: {nodes: 1, controllers: {flags: --pod-eviction-timeout=30s --feature-gates=A=true}}
+`);
+  expect(unmodelledIn(scenario)).toMatchObject([
+    { message: expect.stringContaining('unknown flag') },
+    { remedy: expect.stringContaining('featureGates:') },
+  ]);
+});

@@ -6,7 +6,7 @@ import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
-import { type AuditPolicy, changed, type FlagChanges } from '../commandLine';
+import { type AuditPolicy, changed, type FlagChanges, unknownFlag } from '../commandLine';
 import type { ApiServerState, EtcdCall } from '../types';
 import { advertise, advertised } from './advertising';
 import { check, checkAll, checkChanged } from './aggregator';
@@ -90,7 +90,8 @@ const living = processOf<ApiServerState>({
     isServing: false,
   }),
   start: (turn) => {
-    const options = optionsOf(turn.state.machine);
+    const { release, machine } = turn.state;
+    const options = unknownFlag(release, 'apiserver', machine.flags) ?? optionsOf(machine);
     if (typeof options === 'string') {
       failToStart(turn, options);
       return;

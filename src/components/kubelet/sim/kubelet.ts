@@ -44,7 +44,7 @@ import {
 } from './pressure';
 import { askProbe, tendProbes } from './prober';
 import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
-import { answerScrape, watchLoads, withLoad } from './usage';
+import { answerScrape, watchLoadOn, watchLoads, withLoad } from './usage';
 
 /**
  * A kubelet: it watches for pods that are bound to its node, and runs them. Its memory ends with it; its machine goes
@@ -156,6 +156,7 @@ function hearPod(turn: KubeletTurn, { type, object, before }: Change<Pod>): void
   if (before !== null && !isMirror(before) && (type === 'deleted' || before.metadata.uid !== uid))
     forgetPod(turn, before.metadata.uid);
   if (type === 'deleted' || isMirror(object)) return;
+  watchLoadOn(turn, object);
   const worker = workerOf(turn, uid);
   if (worker === null) {
     takePod(turn, object);

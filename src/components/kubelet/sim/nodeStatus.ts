@@ -236,7 +236,7 @@ export function tendNode(turn: KubeletTurn): void {
   const node = nodeIn(state);
   if (node === null || !state.node.isRegistered) return;
   const { reportedAt, reportDelay } = state.node;
-  const look = state.startedAt + Math.ceil((now - state.startedAt + 1) / CHECK) * CHECK;
+  const look = nextLook(turn, node);
   const due = differs(node, statusOf(turn, node))
     ? // A kubelet that has just started does not wait for its next look (fastStatusUpdateOnce).
       reportedAt === null
@@ -244,6 +244,19 @@ export function tendNode(turn: KubeletTurn): void {
       : look
     : Math.max(look, (reportedAt ?? now) + REPORT + reportDelay);
   wake(turn, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
+}
+
+/**
+ * The real loop waits up to 4% longer each time (kubelet.go, Run), so it stands anywhere against that of the eviction
+ * manager. Only news of pressure can tell: it gets a phase of its own, which drifts by the mean of that jitter.
+ */
+function nextLook({ state, now, self }: KubeletTurn, { status }: Node): Micros {
+  const { startedAt, seed, pressure } = state;
+  const next = (from: Micros, every: Micros) => from + Math.ceil((now - from + 1) / every) * every;
+  const isTold = (type: string) => isTrue(status?.conditions, type) === type in pressure.conditions;
+  if (Object.keys(PRESSED).every(isTold)) return next(startedAt, CHECK);
+  const phase = Math.round(drawFraction(seed, `${self}/look`, startedAt) * CHECK);
+  return next(startedAt + phase, CHECK + CHECK / 50);
 }
 
 /** Whether there is news in a status besides that it was written. */

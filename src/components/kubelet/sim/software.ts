@@ -97,30 +97,52 @@ function portsOf(container: Container, usual: number | undefined): number[] {
   return isAsPublished ? [usual] : [usual, ...named];
 }
 
-/** The statement from which on a command is only taken to run for ever; null = all of it is followed. */
-export function guessIn(
+/** What a statement is only taken to do: to exist, to succeed, to run for ever, or that without using anything. */
+export type Guess = 'exists' | 'succeeds' | 'runs' | 'idles';
+
+/** The first statement of each kind; none = all of the command is followed. */
+export function guessesIn(
   image: string,
   command: readonly string[],
   args: readonly string[],
-): string | null {
-  if (command.length === 0 && !ENDING.test(repositoryOf(image))) return null;
-  let guess: string | null = null;
-  run([...command, ...args], SERVER, (statement) => {
-    guess = statement.join(' ').replace(/\s+/g, ' ');
+): { [G in Guess]?: string } {
+  const name = repositoryOf(image);
+  if (command.length === 0 && !ENDING.test(name)) return {};
+  const words = [...command, ...args];
+  const [first = ''] = words;
+  const guesses: { [G in Guess]?: string } = {};
+  if (/busybox|alpine/.test(image) && /^(.*\/)?[bd]ash$/.test(first)) guesses.exists = first;
+  run(words, SERVER, (guess, statement) => {
+    guesses[guess] ??= statement.join(' ').replace(/\s+/g, ' ');
   });
-  return guess;
+  return guesses;
+}
+
+/** Programs that one starts for what they use. */
+const GREEDY =
+  /^(.*\/)?(stress(-ng)?|dd|yes|fallocate|sysbench|fio|memtester)$|^\/dev\/(zero|u?random)$/;
+
+/** Whether its exit code hangs on files, the network or an expansion, of which nothing is known here. */
+function mayFail(name: string, given: readonly string[]): boolean {
+  if (given.includes('|')) return true;
+  if (name === 'exit') return !/^\d+$/.test(given[0] ?? '');
+  if (name === 'sleep')
+    return given.length === 0 || given.some((text) => text !== '0' && secondsOf(text) === 0);
+  if (/^(touch|mkdir)$/.test(name)) return given.some((word) => !/^(-|\/tmp\/[^/]+$)/.test(word));
+  if (/^(cat|ls|env|id)$/.test(name)) return given.some((word) => !word.startsWith('-'));
+  return /^(cp|mv|rm|chmod|test|\[|wget|curl|nslookup|perl)$/.test(name);
 }
 
 /** Commands that do their work in no time worth counting. */
 const QUICK =
   /^(:|true|echo|printf|date|ls|cat|env|hostname|pwd|id|uname|mkdir|cp|mv|chmod|set|export|trap|test|\[|wget|curl|nslookup|perl|done|fi)$/;
-const WORDS = /'[^']*'|"[^"]*"|&&|\|\||[;\n]|[^\s;&|'"]+/g;
+const WORDS = /'[^']*'|"[^"]*"|&&|\|\||[;\n|]|[^\s;&|'"]+/g;
 
 /** Follows a command, or a shell's script, statement by statement. */
 function run(
   words: readonly string[],
   server: Program,
-  guessed?: (statement: readonly string[]) => void,
+  guessed?: (guess: Guess, statement: readonly string[]) => void,
 ): Program {
   const isShell = /^(.*\/)?(ba|da|a)?sh$/.test(words[0] ?? '') && words[1] === '-c';
   const statements = isShell ? statementsOf(words[2] ?? '') : [{ glue: ';', words }];
@@ -129,6 +151,9 @@ function run(
   const files = new Map<string, { from: Micros; to: Micros }>();
   let at: Micros = 0;
   let exitCode = 0;
+  /** The last statement, if its success is a guess. That matters only where somebody looks at its code. */
+  let doubted: readonly string[] | null = null;
+  let endsOnError = false;
   const done = (change: Partial<Program>): Program => ({
     ...server,
     ends: null,
@@ -137,11 +162,17 @@ function run(
     files: [...files].map(([path, span]) => ({ path, ...span })),
     ...change,
   });
-  for (const { glue, words: all } of statements) {
+  for (const [i, { glue, words: all }] of statements.entries()) {
+    if (doubted && (endsOnError || glue === '&&' || glue === '||')) guessed?.('succeeds', doubted);
     if ((glue === '&&' && exitCode !== 0) || (glue === '||' && exitCode === 0)) continue;
     const [first = '', ...others] = all.filter((word) => !/^(do|then|else)$/.test(word));
     const [name = '', ...given] = first === 'exec' ? others : [first, ...others];
+    if (name === 'exit' && (given[0] ?? '$?') === '$?') break;
     exitCode = name === 'false' ? 1 : 0;
+    doubted = mayFail(name.replace(/^.*\//, ''), given) ? all : null;
+    if (name === 'set' && given.some((word) => /^[-+]\w*e|^errexit$/.test(word)))
+      endsOnError = given[0]?.startsWith('-') === true;
+    if (endsOnError && exitCode !== 0 && !/&&|\|\|/.test(statements[i + 1]?.glue ?? '')) break;
     const made = name === 'touch' ? given : writtenTo(all);
     for (const path of made) files.set(path, { from: at, to: Number.MAX_SAFE_INTEGER });
     if (name === 'rm') {
@@ -155,11 +186,14 @@ function run(
       exitCode = Number(given[0] ?? 0) & 255;
       break;
     } else if (/^(while|until)$/.test(name)) {
-      if (name === 'until' || !/^(true|:|sleep)$/.test(given[0] ?? '')) guessed?.(all);
+      const loop = statements.slice(i).flatMap((one) => one.words);
+      const isBusy = !loop.includes('sleep') || loop.some((word) => GREEDY.test(word));
+      if (name === 'until' || !/^(true|:|sleep)$/.test(given[0] ?? '')) guessed?.('runs', all);
+      else if (isBusy) guessed?.('idles', all);
       // Loops in manifests are those that never end.
       at = Number.POSITIVE_INFINITY;
     } else if (!/^(false|touch)$/.test(name) && !QUICK.test(name.replace(/^.*\//, ''))) {
-      guessed?.(all);
+      guessed?.(all.some((word) => GREEDY.test(word)) ? 'idles' : 'runs', all);
       const isFirst = first === 'exec' || statements.length === 1;
       return done({
         answers: server.answers === null ? null : at,
@@ -168,6 +202,7 @@ function run(
     }
     if (at === Number.POSITIVE_INFINITY) return done({});
   }
+  if (doubted) guessed?.('succeeds', doubted);
   return done({ ends: { after: at, exitCode } });
 }
 

@@ -2,7 +2,7 @@ import type { Micros } from '../../../kernel/types';
 import { RESOLUTION, type Scraped } from '../../../kube/autoscalers';
 import { milliValueOf, unitsOf } from '../../../kube/quantity';
 import { timestamp } from '../../../kube/time';
-import type { Container } from '../../../kube/types';
+import type { Container, Pod } from '../../../kube/types';
 import type {
   Cgroup,
   CpuUse,
@@ -60,16 +60,46 @@ function cpuOfContainers(state: KubeletState, now: Micros): (one: RuntimeContain
 function sharesOfLoads(state: KubeletState, now: Micros): Map<RuntimeContainer, number> {
   const { machine, loads = [] } = state;
   const shares = new Map<RuntimeContainer, number>();
+  const add = ({ metadata, spec }: Pod, milliCpu: number) => {
+    const pod = machine.pods.get(metadata.uid);
+    const first =
+      pod && runningIn(machine, pod, now).find(({ name }) => name === spec.containers[0]?.name);
+    if (first) shares.set(first, (shares.get(first) ?? 0) + Math.floor(milliCpu));
+  };
   for (const { namespace, label, milliCpu } of loads) {
     const peers = readyPeers(state, namespace, label);
-    for (const { metadata, spec } of peers) {
-      const pod = machine.pods.get(metadata.uid);
-      const first =
-        pod && runningIn(machine, pod, now).find(({ name }) => name === spec.containers[0]?.name);
-      if (first) shares.set(first, (shares.get(first) ?? 0) + Math.floor(milliCpu / peers.length));
-    }
+    for (const peer of peers) add(peer, milliCpu / peers.length);
+  }
+  for (const { pod } of state.workers.values()) {
+    if (loadOn(pod) <= 0) continue;
+    const { namespace = '', uid } = pod.metadata;
+    const label = selectorOf(pod);
+    const peers = readyPeers(state, namespace, label).filter(
+      (one) => loadOn(one) > 0 && selectorOf(one) === label,
+    );
+    if (peers.some(({ metadata }) => metadata.uid === uid)) add(pod, loadOn(pod) / peers.length);
   }
   return shares;
+}
+
+/** The load that kubectl can set. */
+function loadOn({ metadata }: Pod): number {
+  return milliValueOf(metadata.annotations?.['orrery/load']);
+}
+
+/** Labels by which controllers tell the pods and revisions of one workload apart. */
+const PARTICULAR =
+  /^(pod-template-(hash|generation)|controller-revision-hash)$|kubernetes\.io\/(pod-name|pod-index|job-completion-index)$/;
+
+function selectorOf({ metadata }: Pod): string {
+  return Object.entries(metadata.labels ?? {})
+    .flatMap(([key, value]) => (PARTICULAR.test(key) ? [] : `${key}=${value}`))
+    .sort()
+    .join();
+}
+
+export function watchLoadOn(turn: KubeletTurn, pod: Pod): void {
+  if (loadOn(pod) > 0) watchPeers(turn, pod.metadata.namespace ?? '', selectorOf(pod));
 }
 
 /** A load comes whether or not the kubelet runs, in place of the last one on these pods. */
