@@ -488,7 +488,8 @@ test('memory pressure evicts by request, priority and excess until it is enough,
   expect(taintsOf(cluster)).toEqual(['node.kubernetes.io/memory-pressure']);
   cluster.place(nginx);
   cluster.place(running('nginx', { resources: { requests: { cpu: '1' } } }), 'burstable');
-  cluster.until(41);
+  // The condition ends with the look at 33 s, and is told within one period of the status loop.
+  cluster.until(43.5);
   expect(cluster.pod()?.status.message).toBe(
     'Pod was rejected: The node had condition: [MemoryPressure]. ',
   );

@@ -239,7 +239,7 @@ export function tendNode(turn: KubeletTurn): void {
   const look = nextLook(turn, node);
   const due = differs(node, statusOf(turn, node))
     ? // A kubelet that has just started does not wait for its next look (fastStatusUpdateOnce).
-      reportedAt === null
+      reportedAt === null && Object.keys(state.pressure.conditions).length === 0
       ? now
       : look
     : Math.max(look, (reportedAt ?? now) + REPORT + reportDelay);
