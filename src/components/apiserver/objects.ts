@@ -119,6 +119,11 @@ export interface ListedView {
   readonly gist: string;
   /** Somebody may be waiting because of it. */
   readonly isInTheWay: boolean;
+  /** Only of what can be scaled. */
+  readonly wanted?: number;
+  readonly selector?: WorkloadView['selector'];
+  /** Of an autoscaler: the id of its target. */
+  readonly scales?: string;
 }
 
 export type ObjectView = PodView | WorkloadView | NodeView | ListedView;
@@ -159,7 +164,15 @@ function viewIdle(
   { kind, metadata: { name, namespace = '' } }: KubeObject,
   id: string,
 ): ListedView {
-  return { kind: 'listed', id, type: 'withoutEffect', name, namespace, gist: kind, isInTheWay: false };
+  return {
+    kind: 'listed',
+    id,
+    type: 'withoutEffect',
+    name,
+    namespace,
+    gist: kind,
+    isInTheWay: false,
+  };
 }
 
 function viewOf(object: KubeObject): ObjectView | null {
@@ -193,6 +206,15 @@ function viewListed(object: Listed): ListedView | null {
     namespace,
     gist,
     isInTheWay,
+    ...((object.kind === 'StatefulSet' || object.kind === 'ReplicationController') && {
+      wanted: object.spec.replicas,
+      selector:
+        (object.kind === 'StatefulSet' ? object.spec.selector.matchLabels : object.spec.selector) ??
+        {},
+    }),
+    ...(object.kind === 'HorizontalPodAutoscaler' && {
+      scales: `${object.spec.scaleTargetRef.kind.toLowerCase()}/${namespace}/${object.spec.scaleTargetRef.name}`,
+    }),
   };
 }
 

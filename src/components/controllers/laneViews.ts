@@ -199,7 +199,7 @@ function laneOf(
   return {
     name,
     isIdle: last === undefined && keys.every((key) => key === ROUND && !queue.failures.has(key)),
-    caches: lags.filter((one) => one.name in hears || reads.includes(one.name)),
+    caches: lags.filter((one) => one.name in hears || reads.some((read) => read === one.name)),
     waiting: waiting.slice(0, KEYS).map(keyed),
     delayed: queue.delayed.slice(0, KEYS).map(({ key, at }) => ({ ...keyed(key), at })),
     more: {

@@ -488,7 +488,8 @@ test('memory pressure evicts by request, priority and excess until it is enough,
   expect(taintsOf(cluster)).toEqual(['node.kubernetes.io/memory-pressure']);
   cluster.place(nginx);
   cluster.place(running('nginx', { resources: { requests: { cpu: '1' } } }), 'burstable');
-  cluster.until(41);
+  // The condition ends with the look at 33 s, and is told within one period of the status loop.
+  cluster.until(43.5);
   expect(cluster.pod()?.status.message).toBe(
     'Pod was rejected: The node had condition: [MemoryPressure]. ',
   );
@@ -514,6 +515,18 @@ test('a full disk costs unused images and all pods but critical ones; a soft thr
   expect(cluster.pod('deaf')?.status.phase).toBe('Running');
   cluster.for(1);
   expect(cluster.pod('deaf')?.status.reason).toBe('Evicted');
+});
+
+test('each node tells of pressure at a phase of its own, within one period', () => {
+  const cluster = new Nodes(TROUBLED);
+  cluster.until(9);
+  for (const node of ['node-a', 'node-b']) fill(cluster, 'memory', '50Mi', node);
+  cluster.until(20.3);
+  const told = cluster.events.filter(({ notes }) =>
+    notes.some(({ data }) => data.reason === 'NodeHasInsufficientMemory'),
+  );
+  expect(new Set(told.map(({ at }) => at)).size).toBe(2);
+  expect(told[0]?.at).toBeLessThan(19e6);
 });
 
 test('each fault of a running pod has its own consequence', () => {

@@ -242,7 +242,10 @@ function spread(turn: ManagerTurn, change: Change, busy: Set<Controller>): void 
 
 function tell(turn: ManagerTurn, { name, hears, hearsOwn }: Controller, change: Change): void {
   if (name in turn.state.controllers)
-    (hears[change.informer as Cache] ?? hearsOwn)?.(change as Change<never>, new OwnDesk(turn, name));
+    (hears[change.informer as Cache] ?? hearsOwn)?.(
+      change as Change<never>,
+      new OwnDesk(turn, name),
+    );
 }
 
 /** A class, since one is made for each controller at each change: it has two fields and no closures. */
