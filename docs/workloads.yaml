@@ -1,11 +1,16 @@
-# Every kind of workload, most of them stuck. Open it on the page ("Open file…"), go to the end, and choose one.
+# Every kind of workload, most of them stuck. Open it on the page ("Open file…") and choose one.
 apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: workloads
   title: { en: Why 0/3?, ko: 왜 0/3일까요? }
+  summary:
+    en: Choose a workload and ask why it is stuck. Roll web back, or give api more load. PageDown goes on.
+    ko: 워크로드를 골라 왜 멈췄는지 살펴보세요. web을 롤백하거나 api의 부하를 늘려 보세요. PageDown을 누르면 이어져요.
   topic: controllers
-until: 70s
+until: 120s
+poster: 45s
+focus: deployment/default/web
 panels: [workload]
 cluster:
   nodes: 2

@@ -24,6 +24,7 @@ import { etcdVerbs } from './etcd/verbs';
 import type { CopiesView } from './kubectl/inquiries';
 import { kubectlNames } from './kubectl/names';
 import { kubectlSeen } from './kubectl/observe';
+import { rolloutVerbs } from './kubectl/rolloutVerbs';
 import type { KubectlView } from './kubectl/types';
 import { kubectlVerbs } from './kubectl/verbs';
 import { kubeletNames } from './kubelet/names';
@@ -260,6 +261,7 @@ export const VERBS = [
   ...laboratoryVerbs,
   ...kubeletVerbs,
   ...kubectlVerbs,
+  ...rolloutVerbs,
   ...schedulerVerbs,
   ...apiserverVerbs,
 ] as const;

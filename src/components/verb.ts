@@ -139,6 +139,8 @@ export interface Offer {
 export interface Tool {
   readonly name: string;
   readonly entity: EntityId;
+  /** Whose toolbar has it as well. */
+  readonly also?: EntityId | undefined;
   readonly label: Text;
   /** What it does, for the button's title. */
   readonly does: Text;

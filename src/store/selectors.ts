@@ -36,6 +36,19 @@ export function networkOf(objects: Objects): NetworkView | null {
   return object?.kind === 'network' ? object : null;
 }
 
+/** The topmost maker of pods that something belongs to, or that it scales. */
+export function workloadOf(objects: Pick<Objects, 'get'>, id: string): string | undefined {
+  let found: string | undefined;
+  let one = objects.get(id);
+  // Pod, Job, CronJob is the longest chain; owners may be written in a circle.
+  for (let depth = 0; depth < 3; depth += 1) {
+    if (one?.kind !== 'pod' && one?.kind !== 'workload' && one?.kind !== 'listed') break;
+    if (one.kind !== 'pod' && one.owner !== undefined) found = one.id;
+    one = objects.get(one.owner ?? (('scales' in one && one.scales) || ''));
+  }
+  return found;
+}
+
 /** An instant as offers look at it. */
 export function sceneOf(objects: Objects): Scene {
   const members = membersOf(objects);

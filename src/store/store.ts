@@ -23,6 +23,8 @@ export interface State {
   readonly instant: Instant;
   readonly playback: Playback;
   readonly selection: Selection;
+  /** Id of the workload that is drawn, on both sides. It outlasts the selection that led to it; '' = none yet. */
+  readonly workload: string;
   readonly branches: Branches;
   /** Timelines of the other branches, by name. */
   readonly ghosts: Readonly<Record<string, TimelineView>>;
@@ -46,6 +48,7 @@ export const emptyStage: Omit<State, 'place' | 'view' | 'done'> = {
   instant: emptyInstant,
   playback: loading,
   selection: null,
+  workload: '',
   branches: noBranches,
   ghosts: {},
   beside: null,

@@ -7,6 +7,7 @@ import { texts } from '../../src/components/etcd/page/raftTexts';
 import { layoutGround, layoutRing } from '../../src/components/etcd/page/ringLayout';
 import { isOnWords } from '../../src/components/etcd/page/ringMembers';
 import { readWorld } from '../../src/components/etcd/page/world';
+import { formatLink } from '../../src/link/link';
 import { parseScenario } from '../../src/scenario/yaml';
 import { hasScenes } from '../../src/store/steps';
 import { changeView, horizonOf, isTold } from '../../src/store/store';
@@ -139,4 +140,25 @@ describe('the whole lesson of the reference', () => {
     expect(said).toContain('timers');
     expect(said).not.toContain('revisions');
   });
+});
+
+it('the clicker leads through a run without a lesson, and back', async () => {
+  const document = {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'bare', title: 'Bare' },
+    until: '6s',
+    cluster: { etcd: { members: 3 } },
+  };
+  const { store, session } = await stage(
+    await formatLink({ route: { kind: 'custom', document }, view: { t: 0 } }),
+  );
+  changeView(store, { reducedMotion: true });
+  session.nextLessonStep();
+  await session.settled();
+  expect(store.getState().instant.at).toBeGreaterThan(0);
+  expect(store.getState().instant.at).toBeLessThan(6_000_000);
+  session.previousLessonStep();
+  await session.settled();
+  expect(store.getState().instant.at).toBe(0);
 });

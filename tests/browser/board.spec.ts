@@ -67,8 +67,10 @@ test('the board says why, by pointer and by keyboard', async ({ page }) => {
   });
 
   await test.step('it takes turns with the map, and follows the selection', async () => {
+    await page.getByTitle('Views').click();
     await button('Show the whole cluster').click();
     await expect(page.locator('#stage [data-panel]')).toHaveAttribute('data-panel', 'cluster');
+    await page.getByTitle('Views').click();
     await button('Show the scheduler’s board').click();
     await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('default/db-2');
   });

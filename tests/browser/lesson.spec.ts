@@ -299,6 +299,7 @@ test('picture and board say that a kubelet has rejected the pod of a task', asyn
   await page.getByRole('button', { name: 'One pod for each, at once' }).click();
   await expect(page.locator('.placement')).toContainText('OutOfcpu');
   await expect(page.locator('[data-own-run]')).toContainText('The kubelet has the last word');
+  await page.getByTitle('Views').click();
   await page.getByRole('button', { name: 'Show the scheduler’s board' }).click();
   await expect(page.locator('.board')).toContainText('OutOfcpu');
   await page.getByRole('button', { name: 'picture', exact: true }).click();

@@ -9,6 +9,7 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   const document = {
     ...parse(readFileSync('docs/workloads.yaml', 'utf8')),
     until: '8s',
+    poster: '7s',
     timeline: [],
   };
   await open(
@@ -21,9 +22,24 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   const claim = page.locator('[data-why=claimUnbound] li').last();
   await expect(claim).toContainText('no persistent volumes available');
   await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
+  await expect(page.locator('[data-deed=grow]')).toHaveAttribute('title', /statefulset\/db/);
   await expectAccessible(page);
   await claim.getByRole('button', { name: /^Go to/ }).click();
   // The claim is older than the scheduler's refusal of its pod.
   await expect(page.locator('.course header p')).not.toContainText('has no volume');
   await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
+
+  await test.step('both sides keep a choice that one of them has deleted', async () => {
+    await page.locator('.course select').selectOption('cronjob/default/report');
+    await page.getByTitle('kubectl delete cronjob/report').click();
+    await expect(page.locator('.last-line')).toContainText('kubectl delete');
+    await page.keyboard.press('End');
+    await expect(page.locator('.course')).toContainText('does not exist');
+    await expect(page.locator('[data-deed]')).toHaveCount(0);
+    await page.keyboard.press('d');
+    await expect(page.locator('.course option:checked')).toHaveText([
+      'cronjob/report',
+      'cronjob/report',
+    ]);
+  });
 });

@@ -12,7 +12,7 @@ const EXAMPLE = parse(readFileSync('docs/workloads.yaml', 'utf8'));
 
 /** Workloads are named `job/migrate`. */
 function run(changes: object) {
-  const read = readDocument({ ...EXAMPLE, ...changes });
+  const read = readDocument({ ...EXAMPLE, until: '70s', poster: undefined, ...changes });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
   const history = () => told(read.scenario, 1).history;
   const moment = (seconds: number) => {

@@ -8,6 +8,7 @@ import type { Consistency, LampView, RuleName } from '../../components/etcd/type
 import type { Action } from '../../components/list';
 import { CLIENT_TIMEOUT } from '../../components/verb';
 import { majorityOf, membersOf, nextName, votersOf } from '../../store/selectors';
+import { sharePlace, stagedPanels } from '../../store/shownPanels';
 import type { State } from '../../store/store';
 import { changeView, select } from '../../store/store';
 import { part } from '../../ui/later';
@@ -34,8 +35,12 @@ export default function ActingBar() {
   const isMemberSelected = useOrreryState(
     ({ selection }) => selection?.kind === 'entity' && selection.id.startsWith('etcd/'),
   );
-  // Above the scheduler or the API server, etcd's "Write" and "Rules" would be taken for theirs.
-  const hasEtcd = useSubject() === undefined || isMemberSelected || proposing;
+  const isOfKube = useOrreryState((state) =>
+    stagedPanels(state).every(({ name }) => name === 'network' || sharePlace(name, 'cluster')),
+  );
+  // Above workloads, the scheduler or the API server, etcd's "Write" and "Rules" would be taken for theirs.
+  const hasEtcd =
+    (useSubject() === undefined && !(hasNodes && isOfKube)) || isMemberSelected || proposing;
   const [open, setOpen] = useState<Sheet | null>(null);
   const { ref, handlers, leave } = useToolbar();
   const isByHand = useRef(false);

@@ -1,4 +1,3 @@
-import type { WorkloadView } from '../../components/apiserver/objects';
 import type { MemberView } from '../../components/etcd/types';
 import { offersOf } from '../../components/list';
 import type { Entity, Offer, Tool } from '../../components/verb';
@@ -26,9 +25,16 @@ export function useTarget(): {
   const all = sceneOf(objects).entities.filter(({ id }) => things.delete(thingOf(id)));
   const wanted = thingOf(selected);
   const subject = useSubject();
-  const shown = all.find(({ kind }) => kind === subject);
-  const target =
-    all.find(({ id }) => thingOf(id) === wanted) ?? shown ?? all.find(isWanted) ?? member;
+  const drawn = useOrreryState(({ workload }) => workload);
+  // Nobody stands in for the drawn workload: a second Delete would hit a stranger.
+  const shown =
+    subject === 'workload'
+      ? all.find(({ id }) => id === drawn)
+      : (all.find(({ kind }) => kind === subject) ??
+        all.find((one) => one.kind === 'workload' && isWanted(one)) ??
+        all.find(isWanted) ??
+        member);
+  const target = all.find(({ id }) => thingOf(id) === wanted) ?? shown ?? null;
   return { target, tools: target === null ? [] : toolsFor(offers, target.id), all };
 }
 
@@ -48,7 +54,10 @@ export function useSubject(): string | undefined {
 /** What can be done to an entity now. */
 export function toolsFor(offers: readonly ToolOffer[], id: string): readonly ToolOffer[] {
   const thing = thingOf(id);
-  return offers.filter(({ tool }) => thingOf(tool.entity) === thing);
+  return [
+    ...offers.filter(({ tool }) => thingOf(tool.entity) === thing),
+    ...offers.filter(({ tool }) => tool.also === id),
+  ];
 }
 
 export function toolOffers(objects: State['instant']['objects']): readonly ToolOffer[] {
@@ -62,7 +71,7 @@ function thingOf(id: string): string {
 
 /** What one has asked a Kubernetes cluster for. */
 function isWanted(one: Entity): boolean {
-  return one.kind === 'workload' && (one as WorkloadView).owner === '';
+  return one.kind !== 'pod' && 'owner' in one && one.owner === '';
 }
 
 /** The member that is selected, else whoever leads, else the first one. */

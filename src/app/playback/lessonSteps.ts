@@ -24,12 +24,12 @@ interface Parts {
 /** So many presses lead through a whole run, at most. */
 const PRESSES = 12;
 
-/** A branch of one's own has no steps: one stops at its first deed, now and then where something happens, and at its end. */
+/** A branch of one's own has no steps, nor has a run without a lesson: one stops where it begins, now and then where something happens, and at its end. */
 function ownStops(state: State): readonly number[] | null {
   const [first] = ownDeeds(state);
-  if (first === undefined) return null;
+  if (first === undefined && state.run?.input.scenario.lesson.length !== 0) return null;
   const end = state.instant.end.at;
-  const stops = [first.at];
+  const stops = [first?.at ?? 0];
   for (const { at, visible } of state.run?.timeline.events ?? [])
     if (visible && at >= (stops.at(-1) ?? 0) + end / PRESSES) stops.push(at);
   return [...stops, end];
@@ -90,7 +90,7 @@ export function createLessonSteps({
           ? previousStop(run?.lesson.steps ?? [], instant.at)
           : own.findLast((at) => at < instant.at);
       if (stop != null) jumpTo(run, stop);
-      else if (own !== null) leaveOwnRun();
+      else if (ownDeeds(store.getState()).length > 0) leaveOwnRun();
       else toLessonBefore(store);
     },
     goToLessonStep(index) {

@@ -1,9 +1,11 @@
-import { memo } from 'react';
+import '../../ui/styles/acting.css';
+import { type MouseEvent, memo, useState } from 'react';
 import type { Panel } from '../../components/panel';
 import { PANELS, type PanelName } from '../../components/panels';
 import { namedPanels, sharePlace, stagedPanels } from '../../store/shownPanels';
 import { changeView } from '../../store/store';
 import { part } from '../../ui/later';
+import { Menu } from '../../ui/Menu';
 import { InTurn, useOrrery, useOrreryState } from '../../ui/orrery';
 import type { Layout } from '../../ui/pageLayout';
 
@@ -18,14 +20,52 @@ export const StageTools = memo(function StageTools({ layout }: { layout: Layout 
     <InTurn value="page">
       <div className="stage-tools">
         {isLab ? <LabBar layout={layout} /> : <ActingBar />}
-        {PANELS.map((other) => (
-          <CounterpartWord key={other.name} other={other} />
-        ))}
-        <NetworkWord />
+        <Views />
       </div>
     </InTurn>
   );
 });
+
+const VIEWS = { en: 'Views', ko: '다른 보기' } as const;
+
+/** A Kubernetes cluster has more views than fit beside its deeds. The way back to a lesson's picture stays in sight. */
+function Views() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasMany = useOrreryState((state) =>
+    stagedPanels(state).some(({ name }) => sharePlace(name, 'cluster')),
+  );
+  const [isOpen, setOpen] = useState(false);
+  const words = (ofFigures: boolean) =>
+    PANELS.filter(({ figure }) => (figure !== undefined) === ofFigures).map((other) => (
+      <CounterpartWord key={other.name} other={other} />
+    ));
+  const others = (
+    <>
+      {words(false)}
+      <NetworkWord />
+    </>
+  );
+  function close({ detail, currentTarget }: MouseEvent): void {
+    // By keyboard one goes on from the word that unfolded the list.
+    if (detail === 0) currentTarget.closest('details')?.querySelector('summary')?.focus();
+    setOpen(false);
+  }
+  return (
+    <>
+      {words(true)}
+      {hasMany ? (
+        <Menu label={VIEWS[lang]} title={VIEWS[lang]} isOpen={isOpen} onOpen={setOpen}>
+          {/* biome-ignore lint/a11y: it only hears the clicks of its buttons, which keys make too */}
+          <div className="menu-list" onClick={close}>
+            {others}
+          </div>
+        </Menu>
+      ) : (
+        others
+      )}
+    </>
+  );
+}
 
 /** Puts in a panel's place the one that it takes turns with. */
 function CounterpartWord({ other }: { other: Panel<PanelName> }) {

@@ -73,6 +73,8 @@ export interface WorkloadView {
   readonly ready: number;
   readonly owner: string;
   readonly image: string;
+  /** Only of what rolls a new template out: its first container. */
+  readonly rolls?: { readonly container: string; readonly image: string };
   /** Verbatim reason of the condition Progressing; '' = none. */
   readonly progressing: string;
   readonly createdAt: string;
@@ -119,6 +121,9 @@ export interface ListedView {
   readonly gist: string;
   /** Somebody may be waiting because of it. */
   readonly isInTheWay: boolean;
+  /** Only of what makes pods; '' = nobody controls it. */
+  readonly owner?: string;
+  readonly rolls?: NonNullable<WorkloadView['rolls']>;
   /** Only of what can be scaled. */
   readonly wanted?: number;
   readonly selector?: WorkloadView['selector'];
@@ -189,6 +194,13 @@ function viewOf(object: KubeObject): ObjectView | null {
   }
 }
 
+const MAKERS = ['StatefulSet', 'DaemonSet', 'ReplicationController', 'Job', 'CronJob'];
+
+function rolling({ spec }: Deployment['spec']['template']) {
+  const { name = '', image = '' } = spec.containers[0] ?? {};
+  return { rolls: { container: name, image } };
+}
+
 function viewListed(object: Listed): ListedView | null {
   if (isIdle(object.kind)) return viewIdle(object, `${object.kind.toLowerCase()}/${keyOf(object)}`);
   const found = gistOf(object);
@@ -206,6 +218,9 @@ function viewListed(object: Listed): ListedView | null {
     namespace,
     gist,
     isInTheWay,
+    ...(MAKERS.includes(type) && { owner: ownerOf(object.metadata) }),
+    ...((object.kind === 'StatefulSet' || object.kind === 'DaemonSet') &&
+      rolling(object.spec.template)),
     ...((object.kind === 'StatefulSet' || object.kind === 'ReplicationController') && {
       wanted: object.spec.replicas,
       selector:
@@ -305,6 +320,7 @@ function viewWorkload({ kind, metadata, spec, status }: Deployment | ReplicaSet)
     ready: status?.readyReplicas ?? 0,
     owner: ownerOf(metadata),
     image: spec.template.spec.containers[0]?.image ?? '',
+    ...(kind === 'Deployment' && rolling(spec.template)),
     progressing: status?.conditions?.find(({ type }) => type === 'Progressing')?.reason ?? '',
     createdAt: metadata.creationTimestamp,
   };

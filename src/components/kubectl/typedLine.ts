@@ -32,6 +32,10 @@ function taskOf(order: Order): string {
       return `kubectl replace -f ${order.file}`;
     case 'scale':
       return `kubectl scale ${wordsOf(order.object)} --replicas=${order.replicas}`;
+    case 'setImage':
+      return `kubectl set image ${wordsOf(order.object)} ${order.container}=${order.image}`;
+    case 'rollBack':
+      return `kubectl rollout undo ${wordsOf(order.object)}${order.toRevision === 0 ? '' : ` --to-revision=${order.toRevision}`}`;
     case 'delete': {
       const { gracePeriod } = order;
       const grace = gracePeriod === null ? '' : ` --grace-period=${gracePeriod}`;

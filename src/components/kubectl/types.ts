@@ -62,6 +62,14 @@ type Task =
   | { readonly verb: 'edit'; readonly file: string; readonly patch: Manifest }
   | { readonly verb: 'replace'; readonly file: string }
   | { readonly verb: 'scale'; readonly object: Named; readonly replicas: number }
+  | {
+      readonly verb: 'setImage';
+      readonly object: Named;
+      readonly container: string;
+      readonly image: string;
+    }
+  /** 0 = the one before the newest. */
+  | { readonly verb: 'rollBack'; readonly object: Named; readonly toRevision: number }
   /** Each change as it is typed: `disk=ssd`, `repair:NoSchedule`; with `-` at its end it is taken off. */
   | { readonly verb: 'label' | 'taint'; readonly node: string; readonly changes: readonly string[] }
   | { readonly verb: 'cordon' | 'uncordon'; readonly node: string };

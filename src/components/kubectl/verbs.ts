@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Ask } from '../../kube/client/apiClient';
 import type { Pod } from '../../kube/types';
-import type { ListedView, NodeView, ObjectView, PodView, WorkloadView } from '../apiserver/objects';
+import type { ListedView, NodeView, ObjectView, WorkloadView } from '../apiserver/objects';
 import { integer } from '../values';
 import {
   type Addressed,
@@ -26,7 +26,7 @@ function tell(body: KubectlBody): readonly Addressed[] {
   return [{ to: 'kubectl/kubectl', body }];
 }
 
-function run(order: Order, by: Speaker): readonly Addressed[] {
+export function run(order: Order, by: Speaker): readonly Addressed[] {
   return tell({ type: 'RUN', order: by === undefined ? order : { ...order, by } });
 }
 
@@ -57,7 +57,7 @@ function lowered(headers: Ask['headers'] = {}): Record<string, string> {
 }
 
 /** Which objects a command is about. */
-const named = {
+export const named = {
   object: v.pipe(
     v.string('write an object such as pod/web-1'),
     v.regex(
@@ -460,10 +460,8 @@ function nodeOf(stored: string | null): string {
   return spec?.nodeName ?? '';
 }
 
-type ObjectInView = PodView | WorkloadView | NodeView;
-
 /** An object in view as commands name it. */
-interface Nameable<V extends ObjectView = ObjectInView> {
+interface Nameable<V extends ObjectView = ObjectView> {
   readonly view: V;
   /** `pod/web-1`. */
   readonly object: string;
@@ -472,8 +470,8 @@ interface Nameable<V extends ObjectView = ObjectInView> {
   readonly place: { readonly namespace: string };
 }
 
-const KINDS: readonly string[] = ['pod', 'workload', 'node'] satisfies ObjectInView['kind'][];
-const isObject = (one: Entity): one is ObjectInView => KINDS.includes(one.kind);
+/** Nodes, pods, and whatever makes pods. */
+const isObject = (one: Entity): one is ObjectView => one.kind === 'node' || 'owner' in one;
 
 function objectsIn({ entities }: Scene): Nameable[] {
   return entities.filter(isObject).map(nameable);
@@ -486,14 +484,14 @@ function nodesIn({ entities }: Scene, isCordoned: boolean): Nameable<NodeView>[]
     .map(nameable);
 }
 
-function nameable<V extends ObjectView>(view: V): Nameable<V> {
+export function nameable<V extends ObjectView>(view: V): Nameable<V> {
   const object = `${view.id.slice(0, view.id.indexOf('/'))}/${view.name}`;
   const namespace = 'namespace' in view ? view.namespace : 'default';
   const words = namespace === 'default' ? object : `${object} -n ${namespace}`;
   return { view, object, words, place: { namespace } };
 }
 
-function offer(
+export function offer(
   { view: { id } }: Nameable<ObjectView>,
   given: Pick<Tool, 'name' | 'label' | 'does' | 'instead'> & Pick<Offer, 'line' | 'action'>,
 ): Offer {
@@ -501,7 +499,7 @@ function offer(
   return {
     id: `${tool.name}/${id}`,
     line,
-    find: `kubectl ${action.do}`,
+    find: `kubectl ${action.do} ${tool.label.en} ${tool.label.ko}`,
     action,
     tool: { ...tool, entity: id, because: null },
   };

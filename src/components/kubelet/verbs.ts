@@ -177,9 +177,9 @@ function loadOffers({ id, namespace, scales }: ListedView, { entities }: Scene):
     return {
       id: `${tool.name}/${id}`,
       line,
-      find: 'load hpa autoscaler',
+      find: `hpa autoscaler ${tool.label.en} ${tool.label.ko}`,
       action: { do: 'load', label: on, namespace, cpu },
-      tool: { ...tool, entity: id, does: line, because: null },
+      tool: { ...tool, entity: id, also: scales, does: line, because: null },
     };
   });
 }

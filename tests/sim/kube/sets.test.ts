@@ -7,13 +7,14 @@ import {
   tempered,
 } from '../../../src/components/controllers/sim/podautoscaler/arithmetic';
 import type { ControllersState } from '../../../src/components/controllers/types';
+import { nextImage } from '../../../src/components/kubectl/rolloutVerbs';
 import { viewKubelet } from '../../../src/components/kubelet/part';
 import type { KubeletState } from '../../../src/components/kubelet/types';
 import { offersOf, type ViewObject } from '../../../src/components/list';
 import type { ApiResponse } from '../../../src/kube/api';
 import type { Autoscaler } from '../../../src/kube/autoscalers';
 import type { KubeEvent, Pod, StatefulSet } from '../../../src/kube/types';
-import { sceneOf } from '../../../src/store/selectors';
+import { sceneOf, workloadOf } from '../../../src/store/selectors';
 import { desiredReplicas } from '../../conformance/drivers/controllers/autoscaler';
 import { autoscaler, KubeCluster, web } from '../../support/kubeCluster';
 
@@ -269,4 +270,47 @@ test('load comes from an annotation, of which an autoscaler tells, and from its 
   expect(press('grow/statefulset', 5)).toEqual([300, 300]);
   expect(press('load/horizontalpodautoscaler')).toEqual([550, 550]);
   expect(press('unload/horizontalpodautoscaler')).toEqual([300, 300]);
+});
+
+test.each([
+  ['Deployment', 'no rollout history found for deployment "web"'],
+  ['StatefulSet', 'no last revision to roll back to'],
+  ['DaemonSet', 'no last revision to roll back to'],
+])('the buttons of a %s roll an image out and back', (kind, refusal) => {
+  const cluster = base.fork();
+  const type = kind.toLowerCase();
+  const id = `${type}/default/web`;
+  const seen = () => new Map<string, ViewObject>(viewObjects(cluster.world));
+  const press = (name: string, more = {}) => {
+    const { action } =
+      offersOf(sceneOf(seen())).find((one) => one.id === `${name}/${id}`) ?? expect.fail(name);
+    return cluster.type({ ...action, ...more }).output.join();
+  };
+  const images = () => {
+    cluster.for(12);
+    return [...new Set(podsIn(cluster).map(({ spec }) => spec.containers[0]?.image))];
+  };
+  const {
+    spec: { selector, template },
+    ...rest
+  } = web(1, 'shop:1', QUICK);
+  apply(cluster, 5, { ...rest, kind, spec: { selector, template } });
+  expect(workloadOf(seen(), `pod/default/${podsIn(cluster)[0]?.metadata.name}`)).toBe(id);
+  expect(press('rollBack')).toBe(`error: ${refusal}`);
+  expect(press('update', { container: 'x' })).toBe('error: unable to find container named "x"');
+  expect(press('update')).toBe(`${type}.apps/web image updated`);
+  expect(images()).toEqual(['shop:2']);
+  expect(press('rollBack')).toBe(`${type}.apps/web rolled back`);
+  expect(images()).toEqual(['shop:1']);
+  expect(press('rollBack', { toRevision: 3 })).toContain('already matches revision 3');
+  expect(press('rollBack', { toRevision: 1 })).toContain('unable to find specified revision 1');
+  expect(press('delete')).toContain('deleted');
+});
+
+test('a new image has the next tag', () => {
+  expect(['a:1.29-alpine3', 'host:5000/a', 'a:v9@sha256:00'].map(nextImage)).toEqual([
+    'a:1.30-alpine3',
+    'host:5000/a:2',
+    'a:v10',
+  ]);
 });

@@ -1,7 +1,8 @@
 import '../../../ui/sheets.css';
 import './course.css';
 import { select as selectNode } from 'd3-selection';
-import { useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
+import { workloadOf } from '../../../store/selectors';
 import { changeView, select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
@@ -25,13 +26,39 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
     selection?.kind === 'entity' ? selection.id : '',
   );
   const [clicked, setClicked] = useState<string | null>(null);
-  // It stays while one looks at a node or an event.
-  const shown = useRef('');
-  const course = useAsked('workloadCourse', { ids: [selected, shown.current] }, side);
+  // It stays while one looks at a node or an event, and when the selected pod has gone.
+  const kept = useOrreryState(({ workload }) => workload);
+  const chosen = workloadOf(instant.objects, selected) ?? kept;
+  const course = useAsked('workloadCourse', { ids: [chosen] }, side);
+  // An answer may still be of the run before.
+  const shown = chosen || (side === 'own' && workloadOf(instant.objects, course?.why.id ?? ''));
+  const isFirst = kept === '';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run forgets the choice.
+  useEffect(() => {
+    if (shown) store.setState({ workload: shown });
+  }, [store, shown, isFirst]);
   if (course === undefined) return <div data-busy />;
   if (course === null) return <p className="course">{say.empty}</p>;
   const { why, choices, sums, scaling } = course;
-  shown.current = why.id;
+  const current = chosen || why.id;
+  const chooser = (
+    <select aria-label={say.workload} value={current} onChange={({ target }) => pick(target.value)}>
+      {[...new Set([...choices, current])].map((id) => (
+        <option key={id} value={id}>
+          {id.replace('/default/', '/')}
+        </option>
+      ))}
+    </select>
+  );
+  if (instant.objects.get(current) === undefined)
+    return (
+      <div className="course">
+        <header>
+          {chooser}
+          <p>{say.absent}</p>
+        </header>
+      </div>
+    );
   const isWide = size.width >= 580;
   const scale = size.width >= 900 && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
   const paper = {
@@ -56,17 +83,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
       style={variant === 'article' ? undefined : { height: size.height }}
     >
       <header>
-        <select
-          aria-label={say.workload}
-          value={why.id}
-          onChange={({ target }) => pick(target.value)}
-        >
-          {choices.map((id) => (
-            <option key={id} value={id}>
-              {id.replace('/default/', '/')}
-            </option>
-          ))}
-        </select>
+        {chooser}
         <p>
           {sentenceOf(why, say)}{' '}
           {why.cause !== 'whole' && side === 'own' && (

@@ -33,6 +33,7 @@ export const texts = {
     times: (pods: number) => `× ${pods} ${pods === 1 ? 'pod' : 'pods'}, rounded up`,
     workload: 'Workload',
     caption: 'Its pods over time',
+    absent: 'It does not exist at this instant.',
     empty:
       'Nobody wants pods now. Apply a Deployment, a StatefulSet or a Job, and it is drawn here.',
     more: (count: number) => `${count} not drawn`,
@@ -156,6 +157,7 @@ export const texts = {
     times: (pods: number) => `× 파드 ${pods}개, 올림`,
     workload: '워크로드',
     caption: '시간에 따른 파드',
+    absent: '이 순간에는 없는 워크로드예요.',
     empty:
       '지금은 파드를 원하는 쪽이 없어요. 디플로이먼트, 스테이트풀셋, 잡을 적용하면 여기에 그려져요.',
     more: (count: number) => `${count}개 생략`,

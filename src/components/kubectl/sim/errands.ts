@@ -38,7 +38,11 @@ export interface Terminal {
 }
 
 /** A command's errands go one after the other, whether or not those before have failed; null = there is none left. */
-export function errandOf(order: Order, position: number, terminal: Terminal): Errand | null {
+export function errandOf(
+  order: Exclude<Order, { verb: 'setImage' | 'rollBack' }>,
+  position: number,
+  terminal: Terminal,
+): Errand | null {
   if (order.verb === 'apply') {
     const manifest = order.objects[position];
     return manifest === undefined ? null : applyAll(terminal, itemsOf(manifest), order);
@@ -74,7 +78,7 @@ function itemsOf(manifest: Manifest): readonly Manifest[] {
   return kind === 'List' && Array.isArray(items) ? items.filter(isFields) : [manifest];
 }
 
-function* ask(request: Ask): Generator<Wish, Heard, Heard> {
+export function* ask(request: Ask): Generator<Wish, Heard, Heard> {
   return yield { kind: 'answer', ask: request };
 }
 
@@ -245,7 +249,7 @@ function annotators({ managedFields = [] }: KubeObject['metadata'], by: 'Apply' 
   );
 }
 
-const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
+export const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
 
 /** null = it is told that this cannot be applied. */
 function* kindOfManifest(
@@ -437,7 +441,7 @@ interface Chosen {
 }
 
 /** The objects that a command names; a selector is asked for first. null = there are none, and that is told. */
-function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | null, Heard> {
+export function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | null, Heard> {
   const kind = yield* kindOfType(terminal, named.type);
   if (kind === null) return null;
   const namespace = kind.isNamespaced ? named.namespace : undefined;
@@ -572,7 +576,7 @@ function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
 }
 
 /** Passes warnings on, and tells what was refused. */
-function hasGoneWell(terminal: Terminal, heard: Heard, context = ''): boolean {
+export function hasGoneWell(terminal: Terminal, heard: Heard, context = ''): boolean {
   for (const warning of heard.warnings) terminal.print(`Warning: ${warning}`);
   if (heard.error !== '') terminal.fail(refusedWith(heard, context));
   return heard.error === '';
@@ -585,6 +589,6 @@ function typeOf(kind: Kind): string {
 }
 
 /** `deployment.apps/web`. */
-function nameOf(kind: Kind, name: string): string {
+export function nameOf(kind: Kind, name: string): string {
   return `${typeOf(kind)}/${name}`;
 }

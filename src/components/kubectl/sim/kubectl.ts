@@ -17,6 +17,7 @@ import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from
 import { spoken } from '../verbs';
 import { printComplaints } from './complaints';
 import { errandOf, type Terminal, type Wish } from './errands';
+import { rollOut } from './rollouts';
 
 type KubectlTurn = Turn<KubectlState>;
 
@@ -162,7 +163,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
       print: (line) => lines.push(line),
       fail: (fault) => complaints.push({ ...fault, errand: position }),
     };
-    const errand = errandOf(command.order, position, terminal);
+    const errand = errandAt(command.order, position, terminal);
     if (errand === null) {
       end(turn, command);
       return;
@@ -209,4 +210,10 @@ function print(turn: KubectlTurn, { number }: Running, line: string, isError = f
 function keep(turn: KubectlTurn, command: Running): void {
   const commands = turn.state.commands.with(command.number - 1, command);
   turn.state = { ...turn.state, commands };
+}
+
+function errandAt(order: Order, position: number, terminal: Terminal) {
+  if (order.verb !== 'setImage' && order.verb !== 'rollBack')
+    return errandOf(order, position, terminal);
+  return position === 0 ? rollOut(terminal, order) : null;
 }
