@@ -190,6 +190,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     const branches = branchesOf(forest.list, forest.current);
     await show(next.input, branches, next.moment, {
       selection,
+      workload: '',
       branches,
       beside: null,
       guesses: {},
