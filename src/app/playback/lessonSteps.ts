@@ -24,15 +24,24 @@ interface Parts {
 /** So many presses lead through a whole run, at most. */
 const PRESSES = 12;
 
-/** A branch of one's own has no steps, nor has a run without a lesson: one stops where it begins, now and then where something happens, and at its end. */
+/** A branch of one's own has no steps: one stops at its first deed, now and then where something happens, and at its end. */
 function ownStops(state: State): readonly number[] | null {
   const [first] = ownDeeds(state);
-  if (first === undefined && state.run?.input.scenario.lesson.length !== 0) return null;
+  if (first === undefined) return untoldStops(state);
   const end = state.instant.end.at;
-  const stops = [first?.at ?? 0];
+  const stops = [first.at];
   for (const { at, visible } of state.run?.timeline.events ?? [])
     if (visible && at >= (stops.at(-1) ?? 0) + end / PRESSES) stops.push(at);
   return [...stops, end];
+}
+
+/** Nor has a run without a lesson: one stops after the last thing that happens in each stretch of it. */
+function untoldStops({ run, instant: { end } }: State): readonly number[] | null {
+  if (run === null || run.input.scenario.lesson.length > 0) return null;
+  const lasts = new Map<number, number>();
+  for (const { at, visible } of run.timeline.events)
+    if (visible) lasts.set(Math.floor((at * PRESSES) / end.at), at);
+  return [0, ...lasts.values(), end.at];
 }
 
 export function createLessonSteps({

@@ -80,7 +80,7 @@ const rollBack = verb('rollBack', {
   on: 'kubernetes',
   about:
     'kubectl rollout undo: gives a Deployment, StatefulSet or DaemonSet the template of the revision before, or of `toRevision`.',
-  example: { object: 'deployment/web' },
+  example: { object: 'deployment/web', toRevision: 1 },
   fields: { ...rolled, toRevision: v.optional(integer(0, 10_000), 0) },
   direct: ({ toRevision, ...rest }) =>
     run({ verb: 'rollBack', object: objectOf(rest), toRevision }, rest.by),
