@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { workloadCourse } from '../../src/components/controllers/course';
 import { layoutCourse, scalingRows } from '../../src/components/controllers/page/courseLayout';
-import { sentenceOf, texts } from '../../src/components/controllers/page/courseTexts';
+import { headlineOf, sentenceOf, texts } from '../../src/components/controllers/page/courseTexts';
 import { whyShort } from '../../src/components/controllers/workloads';
 import { readDocument } from '../../src/scenario/read';
 import { told } from '../scenario/shipped';
@@ -26,6 +26,15 @@ function run(changes: object) {
     why,
     course: (name: string, at: number) =>
       workloadCourse(moment(at), { ids: [idOf(name)] }) ?? expect.fail('no workload'),
+    /** All words of the drawing. */
+    drawn(names: string, at: number, size = { width: 780, height: 400 }) {
+      const course =
+        workloadCourse(moment(at), { ids: names.split(' ').map(idOf) }) ??
+        expect.fail('no workload');
+      return layoutCourse(course, at * 1e6, size, texts.en).marks.flatMap(({ words = [] }) =>
+        words.map(({ text }) => text.replaceAll(/\s/g, ' ')),
+      );
+    },
     check(name: string, at: number, cause: string, chain: string, words: string) {
       const found = why(name, at);
       expect([found.rule, found.cause].join(' ').trim()).toBe(cause);
@@ -49,7 +58,7 @@ function sumsOf({ sums }: ReturnType<ReturnType<typeof run>['course']>) {
 }
 
 describe('the example of the docs', () => {
-  const { check, why, course } = run({});
+  const { check, why, course, drawn } = run({});
 
   // biome-ignore format: a table
   test.each([
@@ -123,6 +132,39 @@ describe('the example of the docs', () => {
     ]);
   });
 
+  test('an autoscaled workload lies between the bounds of its autoscaler', () => {
+    const api = course('deployment/api', 69);
+    expect(headlineOf(api, texts.en)).toBe('The autoscaler wants 8, capped at 6 by maxReplicas.');
+    expect(api.levels.find(({ maxReplicas }) => maxReplicas)?.at).toBeLessThan(5e6);
+    expect(drawn('deployment/api', 69).slice(0, 4)).toEqual([
+      'maxReplicas 6',
+      'wanted 6',
+      'minReplicas 1',
+      '6 ready',
+    ]);
+  });
+
+  test('versions are named once there are two', () => {
+    const heads = (at: number) =>
+      drawn('deployment/web', at).filter((text) => text.includes('ReplicaSet'));
+    expect(heads(19)).toEqual(['ReplicaSet 4/4']);
+    expect(heads(69)).toEqual(['old · shop:1 · ReplicaSet 3/3', 'new · shop:2 · ReplicaSet 0/2']);
+  });
+
+  test('a small frame keeps the selected pod, even a removed one, and the bad news', () => {
+    const small = { width: 300, height: 150 };
+    for (const { name } of course('deployment/web', 40).groups.flatMap(({ rows }) => rows))
+      expect(drawn(`pod/${name} deployment/web`, 40, small)).toContain(name.slice(-5));
+    expect(drawn('deployment/web', 40, { ...small, height: 400 })).toContain('not ready');
+  });
+
+  test('a Job shows its waits, a CronJob its schedule', () => {
+    expect(drawn('job/migrate', 69).join()).toMatch(/waited 10 s.*waited 20 s/);
+    const report = course('cronjob/report', 69);
+    expect(report.schedule).toBe('* * * * *');
+    expect(headlineOf(report, texts.en)).toContain('Next run at 120');
+  });
+
   test.each([358, 780])('thousands of pods stay apart and within %d pixels', (width) => {
     const web = course('deployment/web', 69);
     const levels = [{ at: 0, ready: 1_999, unready: 2, least: 1_999, wanted: 2_000, most: 2_001 }];
@@ -188,7 +230,7 @@ describe('further causes', () => {
       { terminationGracePeriodSeconds: 1 },
       { env: args.map((name) => ({ name })) },
     );
-  const { check, why, course } = run({
+  const { check, why, course, drawn } = run({
     until: '25s',
     cluster: {
       ...EXAMPLE.cluster,
@@ -270,9 +312,109 @@ describe('further causes', () => {
   test('a partition keeps the lower ordinals', () => {
     const set = course('statefulset/canary', 21);
     expect(sumsOf(set)).toMatchObject({ held: 1, updated: 1, toUpdate: 0 });
-    expect(set.groups[0]?.rows.map(({ name, note }) => `${name} ${note}`).sort()).toEqual([
-      'canary-0 held',
-      'canary-1 new',
+    expect(
+      set.groups[0]?.rows
+        .map(({ name, note, edition }) => `${name} ${note ?? edition?.age}`)
+        .sort(),
+    ).toEqual(['canary-0 held', 'canary-1 new']);
+    expect(drawn('statefulset/canary', 21)).toContain('2 ready, 1 new');
+    const again = set.groups[0]?.rows.find(({ order }) => order === 1)?.spans ?? [];
+    expect(again.filter(({ state }) => state === 'ready').map(({ isNew }) => isNew)).toEqual([
+      false,
+      true,
     ]);
+  });
+
+  describe('that take time', () => {
+    const updated = (image: string) => [
+      make(
+        'Deployment',
+        'anew',
+        { strategy: { type: 'Recreate' } },
+        {},
+        { image, lifecycle: { preStop: { sleep: { seconds: 5 } } } },
+      ),
+      ...['StatefulSet', 'DaemonSet'].map((kind) =>
+        make(kind, kind.toLowerCase(), { updateStrategy: { type: 'OnDelete' } }, {}, { image }),
+      ),
+    ];
+    const slow = run({
+      until: '122s',
+      cluster: {
+        nodes: 1,
+        etcd: { members: 1 },
+        images: { leaky: { uses: { grows: '10Mi' } }, stuck: { hangs: '2s' } },
+      },
+      objects: [
+        ...updated('shop:1'),
+        make(
+          'ReplicaSet',
+          'leaky',
+          {},
+          {},
+          { image: 'leaky:1', resources: { limits: { memory: '50Mi' } } },
+        ),
+        make(
+          'ReplicaSet',
+          'stuck',
+          {},
+          { terminationGracePeriodSeconds: 1 },
+          {
+            image: 'stuck:1',
+            livenessProbe: { httpGet: { port: 80 }, periodSeconds: 2, failureThreshold: 1 },
+          },
+        ),
+        {
+          apiVersion: 'batch/v1',
+          kind: 'CronJob',
+          metadata: { name: 'long' },
+          spec: {
+            schedule: '* * * * *',
+            concurrencyPolicy: 'Forbid',
+            jobTemplate: { spec: make('Job', 'long').spec },
+          },
+        },
+      ],
+      timeline: [
+        { at: '20s', do: 'apply', objects: updated('shop:2') },
+        {
+          at: '40s',
+          do: 'request',
+          method: 'DELETE',
+          path: '/apis/apps/v1/namespaces/default/replicasets?labelSelector=name%3Danew',
+        },
+      ],
+    });
+
+    // biome-ignore format: a table
+    test.each([
+      ['deployment/anew', 23, 'recreating ending', 'ReplicaSet Pod', 'Stopping container app'],
+      ['statefulset/statefulset', 30, 'onDelete', '', 'updateStrategy.type: OnDelete'],
+      ['daemonset/daemonset', 30, 'onDelete', '', 'updateStrategy.type: OnDelete'],
+      ['cronjob/long', 121, 'forbidden running', 'Job', 'JobAlreadyActive'],
+    ])('%s at %d s: %s', slow.check);
+
+    test.each([
+      ['replicaset/leaky', 'outOfMemory', 'Reason: OOMKilled, Exit Code: 137'],
+      ['replicaset/stuck', 'killedByProbe', 'Liveness probe failed'],
+    ])('%s is ready now and then, and else %s', (name, cause, words) => {
+      const down = Array.from({ length: 12 }, (_, i) => 20 + 9 * i).filter(
+        (at) => slow.why(name, at).cause !== 'whole',
+      );
+      expect(down.length).toBeGreaterThan(3);
+      for (const at of down) slow.check(name, at, cause, 'Pod', words);
+    });
+
+    test('a pod that is not replaced says which version it has', () => {
+      for (const kind of ['statefulset', 'daemonset'])
+        expect(slow.drawn(`${kind}/${kind}`, 30)).toContain('old · shop:1');
+    });
+
+    test('a deleted ReplicaSet says so, and one that came again keeps its past', () => {
+      expect(slow.drawn('deployment/anew', 60).join()).toMatch(
+        /old · shop:1 · ReplicaSet deleted at 40\..*new · shop:2 · ReplicaSet 1\/1/,
+      );
+      expect(slow.course('deployment/anew', 60).groups.map(({ count }) => count)).toEqual([1, 2]);
+    });
   });
 });

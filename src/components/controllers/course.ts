@@ -1,6 +1,7 @@
 import type { Micros } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { limitsOf } from '../../kube/fenceposts';
+import { sinceStart } from '../../kube/time';
 import type {
   ControllerRevision,
   DaemonSet,
@@ -22,7 +23,7 @@ import { partitionOf } from './shortfall';
 import { controllerOf } from './sim/caches';
 import { hashOf } from './sim/controllerRevisions';
 import { boundsOf } from './sim/daemonset/posts';
-import { byTemplate } from './sim/deployment/revisions';
+import { areEqual, byTemplate } from './sim/deployment/revisions';
 import { available, total, wanted } from './sim/deployment/rollout';
 import { hasEnded, isActive, isReady } from './sim/pods';
 import {
@@ -45,6 +46,8 @@ export interface WorkloadCourse {
   readonly levels: readonly Level[];
   readonly groups: readonly Group[];
   readonly sums: readonly Sum[];
+  /** A CronJob's. */
+  readonly schedule: string | null;
   readonly scaling: Scaling | null;
 }
 /** The last look of its autoscaler. */
@@ -58,25 +61,47 @@ export interface Scaling extends Omit<Reckoning, 'averages'> {
 export interface Level extends Limits {
   readonly at: Micros;
   readonly ready: number;
+  /** Those of the ready ones that an update has brought. */
+  readonly renewed: number;
   readonly unready: number;
 }
 interface Limits {
   readonly wanted?: number;
   readonly most?: number;
   readonly least?: number;
+  readonly maxReplicas?: number;
+  readonly minReplicas?: number;
+}
+/** Only where pods of more than one template have been. */
+export interface Edition {
+  readonly age: 'old' | 'new';
+  /** Those that tell it from the others. */
+  readonly images: readonly string[];
 }
 /** The pods of one controller. */
 export interface Group extends Pick<Link, 'id' | 'type' | 'name' | 'gist'> {
-  /** How many there are now of each status. */
+  /** How many there are now of each status, or `unready`. */
   readonly tally: readonly (readonly [string, number])[];
   /** Of all that it has had, those that tell most, these first. */
   readonly rows: readonly Row[];
+  readonly edition: Edition | null;
+  readonly deletedAt: Micros | null;
   readonly count: number;
 }
 export interface Row extends Pick<Link, 'id' | 'name' | 'gist'> {
   readonly order: number;
-  readonly note: 'old' | 'new' | 'held' | 'unmade' | 'removed' | null;
-  readonly spans: readonly { readonly at: Micros; readonly state: PodState }[];
+  readonly note: 'held' | 'unmade' | 'removed' | null;
+  /** null also where its group says it. */
+  readonly edition: Edition | null;
+  readonly isSelected: boolean;
+  /** When the Job's pod before it failed, if it was made after that. */
+  readonly failureAt: Micros | null;
+  readonly spans: readonly Span[];
+}
+interface Span {
+  readonly at: Micros;
+  readonly state: PodState;
+  readonly isNew: boolean;
 }
 type PodState = 'unready' | 'ready' | 'ending' | 'over';
 
@@ -131,32 +156,35 @@ export function workloadCourse(
     roots.find((one) => countOf(one).have < countOf(one).wanted) ??
     roots[0];
   if (root === undefined) return null;
-  const below = livesUnder(run, root)
-    .map(({ last }) => last)
-    .filter(makesPods);
-  const makers = (below.length > 0 ? below : [root]).map((owner) => ({
-    owner,
-    lives: livesUnder(run, owner).filter(({ last }) => last.kind === 'Pod'),
-  }));
-  const isBusy = ({ owner }: (typeof makers)[number]) =>
-    Number(run.childrenOf<Pod>(owner, 'Pod').some(isActive));
-  const shown = makers.toSorted((a, b) => isBusy(a) - isBusy(b)).slice(-MOST.groups);
+  const why = whyOf(run, root);
+  const makers = makersOf(run, root);
+  const editionOf = editionsOf(run, root, makers);
+  const weight = ({ owner, lives }: Maker) =>
+    lives.some(({ last }) => ids.includes(idOf(last)))
+      ? 2
+      : Number(run.childrenOf<Pod>(owner, 'Pod').some(isActive));
+  const shown = makers.toSorted((a, b) => weight(a) - weight(b)).slice(-MOST.groups);
+  const named = why.links.map(({ id }) => id);
   const groups = makers
     .filter((one) => shown.includes(one))
-    .map(({ owner, lives }) => groupOf(run, owner, lives));
+    .map((one) => groupOf(run, one, editionOf, { selected: ids, named }));
+  const sums = sumsOf(run, root);
+  const isRolling = sums.some(({ lines }) => lines.some(([term]) => term === 'mayGo'));
   const hpa = run.objects.find(
     (one) => one.kind === 'HorizontalPodAutoscaler' && ownerOf(one) === root,
   );
   return {
-    why: whyOf(run, root),
+    why,
     choices: roots.map(idOf),
     levels: levelsOf(
       run,
-      root,
-      makers.flatMap(({ lives }) => lives),
+      // One pair of bounds at a time: the one that decides now.
+      boundsOver(run, root, isRolling ? undefined : hpa),
+      makers.flatMap(({ lives }) => lives.map((life) => spansOf(life, editionOf))),
     ),
     groups,
-    sums: sumsOf(run, root),
+    sums,
+    schedule: (root as Counted).spec?.schedule ?? null,
     scaling: hpa ? scalingOf(run, hpa, groups) : null,
   };
 }
@@ -201,41 +229,135 @@ function livesUnder(run: Run, owner: KubeObject): Life[] {
   });
 }
 
-function spansOf({ versions }: Life): Row['spans'] {
+interface Maker {
+  readonly owner: Counted;
+  readonly deletedAt: Micros | null;
+  /** Of its pods. */
+  readonly lives: readonly Life[];
+}
+
+function makersOf(run: Run, root: KubeObject): Maker[] {
+  const podsOf = (owner: KubeObject) =>
+    livesUnder(run, owner).filter(({ last }) => last.kind === 'Pod');
+  const below = livesUnder(run, root).filter(({ last }) => makesPods(last));
+  if (below.length === 0) return [{ owner: root, deletedAt: null, lives: podsOf(root) }];
+  return below.map(({ last, versions }) => {
+    const present = run.get(idOf(last));
+    // A Deployment makes its deleted ReplicaSet again, under the same name.
+    const namesakes = new Map(
+      versions.flatMap(({ object }) => (object ? [[object.metadata.uid, object] as const] : [])),
+    );
+    return {
+      owner: present ?? last,
+      deletedAt: present ? null : (versions.at(-1)?.at ?? null),
+      lives: [...namesakes.values()].flatMap(podsOf),
+    };
+  });
+}
+
+/** Of a pod, or of a Deployment's ReplicaSet. */
+type Editions = (object: KubeObject) => Edition | null;
+
+function editionsOf(run: Run, root: Counted, makers: readonly Maker[]): Editions {
+  const template = root.spec?.template;
+  if (!template || !['Deployment', 'StatefulSet', 'DaemonSet'].includes(root.kind))
+    return () => null;
+  const hasSets = root.kind === 'Deployment';
+  const markOf = (one?: KubeObject) =>
+    one && (hasSets ? one.metadata.labels?.['pod-template-hash'] : hashOf(one));
+  const newest =
+    root.status?.updateRevision ??
+    markOf(
+      hasSets
+        ? makers.find(({ owner }) => areEqual(owner.spec?.template ?? template, template))?.owner
+        : run
+            .childrenOf<ControllerRevision>(root, 'ControllerRevision')
+            .toSorted((a, b) => a.revision - b.revision)
+            .at(-1),
+    );
+  const specs = new Map([[newest, template.spec]]);
+  for (const { versions } of makers.flatMap(({ lives }) => lives))
+    for (const { object } of versions) if (object) specs.set(markOf(object), (object as Pod).spec);
+  const imagesOf = (spec?: Pod['spec']) => spec?.containers.map(({ image }) => image) ?? [];
+  const tells = (image: string) =>
+    [...specs.values()].some((spec) => !imagesOf(spec).includes(image));
+  const editions = new Map(
+    [...specs].map(([mark, spec]): [typeof mark, Edition] => [
+      mark,
+      { age: mark === newest ? 'new' : 'old', images: imagesOf(spec).filter(tells) },
+    ]),
+  );
+  return (object) =>
+    editions.size > 1 && object !== root ? (editions.get(markOf(object)) ?? null) : null;
+}
+
+function spansOf({ versions }: Life, editionOf: Editions): Span[] {
   const stateOf = (pod: Pod | null): PodState => {
     if (pod === null || hasEnded(pod)) return 'over';
     return !isActive(pod) ? 'ending' : isReady(pod) ? 'ready' : 'unready';
   };
   return versions
-    .map(({ at, object }) => ({ at, state: stateOf(object as Pod | null) }))
+    .map(({ at, object }) => ({
+      at,
+      state: stateOf(object as Pod | null),
+      isNew: object !== null && editionOf(object)?.age === 'new',
+    }))
     .filter(({ state }, i, all) => state !== all[i - 1]?.state);
 }
 
-function levelsOf(run: Run, root: KubeObject, lives: readonly Life[]): Level[] {
-  const changes: { at: Micros; limits?: Limits; from?: PodState; state?: PodState }[] = [
-    ...run
-      .versionsOf(idOf(root))
+interface Change {
+  readonly at: Micros;
+  readonly limits?: Limits;
+  readonly from?: Span | undefined;
+  readonly to?: Span;
+}
+
+function boundsOver(run: Run, root: KubeObject, hpa: KubeObject | undefined): Change[] {
+  const over = (one: KubeObject, read: (version: Counted) => Limits) =>
+    run
+      .versionsOf(idOf(one))
       .flatMap(({ at, object }) =>
-        object?.metadata.uid === root.metadata.uid ? { at, limits: limitsIn(object) } : [],
-      ),
-    ...lives.flatMap((life) =>
-      spansOf(life).map((span, i, all) => ({ ...span, from: all[i - 1]?.state ?? 'over' })),
+        object?.metadata.uid === one.metadata.uid ? { at, limits: read(object) } : [],
+      );
+  if (hpa === undefined) return over(root, limitsIn);
+  const sizes = over(root, (one) => ({ wanted: countOf(one).wanted }));
+  const ranges = over(hpa, ({ spec: { minReplicas = 1, maxReplicas = 1 } = {} }) => ({
+    minReplicas,
+    maxReplicas,
+  }));
+  return [...sizes, ...ranges].map(({ at }) => ({
+    at,
+    limits: {
+      ...sizes.findLast((one) => one.at <= at)?.limits,
+      ...ranges.findLast((one) => one.at <= at)?.limits,
+    },
+  }));
+}
+
+function levelsOf(run: Run, bounds: readonly Change[], lives: readonly Span[][]): Level[] {
+  const changes = [
+    ...bounds,
+    ...lives.flatMap((spans) =>
+      spans.map((to, i): Change => ({ at: to.at, from: spans[i - 1], to })),
     ),
   ].sort((a, b) => a.at - b.at);
-  const counts = { ready: 0, unready: 0, ending: 0, over: 0 };
+  const counts = { ready: 0, renewed: 0, unready: 0 };
+  const count = (span: Span | undefined, by: number) => {
+    if (span?.state === 'ready' || span?.state === 'unready') counts[span.state] += by;
+    if (span?.state === 'ready' && span.isNew) counts.renewed += by;
+  };
   const start = changes[0]?.at ?? 0;
   const slices = new Map<number, Level>();
   let limits: Limits = {};
-  for (const { at, from = 'over', state = 'over', ...change } of changes) {
+  for (const { at, from, to, ...change } of changes) {
     limits = change.limits ?? limits;
-    counts[from] -= 1;
-    counts[state] += 1;
+    count(from, -1);
+    count(to, 1);
     const slice = Math.floor((MOST.levels * (at - start)) / (run.now - start + 1));
     slices.set(slice, {
       ...limits,
       at: slices.get(slice)?.at ?? at,
-      ready: counts.ready,
-      unready: counts.unready,
+      ...counts,
     });
   }
   return [...slices.values()];
@@ -253,25 +375,36 @@ function limitsIn(owner: Counted): Limits {
   return { wanted: count, most: count + surge, least: Math.max(0, count - unavailable) };
 }
 
-function groupOf(run: Run, owner: Counted, lives: readonly Life[]): Group {
+/** By the container's own clock, which is what the Job's controller counts its back-off from. */
+function failureOf(run: Run, { status }: Pod): Micros | null {
+  const ends = (status.containerStatuses ?? []).flatMap(
+    ({ state }) => state.terminated?.finishedAt ?? [],
+  );
+  return status.phase === 'Failed' && ends.length > 0
+    ? Math.max(...ends.map((end) => sinceStart(run.epoch, end)))
+    : null;
+}
+
+function groupOf(
+  run: Run,
+  { owner, lives, deletedAt }: Maker,
+  editionOf: Editions,
+  { selected, named }: Record<'selected' | 'named', readonly string[]>,
+): Group {
   const ordinals = new Map(ordinalsOf(owner).map((name, i) => [name, i]));
   const pods = run.childrenOf<Pod>(owner, 'Pod');
-  const newest =
-    owner.status?.updateRevision ??
-    run
-      .childrenOf<ControllerRevision>(owner, 'ControllerRevision')
-      .toSorted((a, b) => a.revision - b.revision)
-      .map(hashOf)
-      .at(-1);
-  const isMixed = newest !== undefined && pods.some((pod) => hashOf(pod) !== newest);
+  const edition = editionOf(owner);
   const noteOf = ({ last, versions }: Life): Row['note'] => {
     if (versions.at(-1)?.object === null) return 'removed';
     if ((ordinals.get(last.metadata.name) ?? Number.POSITIVE_INFINITY) < partitionOf(owner))
       return 'held';
-    return !isMixed ? null : hashOf(last) === newest ? 'new' : 'old';
+    return null;
   };
   const rows = lives.map((life, i): Row => {
     const { id, name, gist } = headOf(life.last);
+    const spans = spansOf(life, editionOf);
+    const before = owner.kind === 'Job' ? lives[i - 1] : undefined;
+    const failureAt = before ? failureOf(run, before.last as Pod) : null;
     const note = noteOf(life);
     return {
       id,
@@ -279,7 +412,10 @@ function groupOf(run: Run, owner: Counted, lives: readonly Life[]): Group {
       note,
       gist: note === 'removed' ? '' : gist,
       order: ordinals.get(name) ?? ordinals.size + i,
-      spans: spansOf(life),
+      spans,
+      edition: edition === null ? editionOf(life.last) : null,
+      isSelected: selected.includes(id),
+      failureAt: failureAt !== null && failureAt < (spans[0]?.at ?? 0) ? failureAt : null,
     };
   });
   const made = new Set(rows.map(({ name }) => name));
@@ -291,18 +427,33 @@ function groupOf(run: Run, owner: Counted, lives: readonly Life[]): Group {
         gist: '',
         order,
         note: 'unmade',
+        edition: null,
+        isSelected: false,
+        failureAt: null,
         spans: [],
       });
-  const rank = ({ spans }: Row) =>
-    ['unready', 'ending', 'ready', undefined, 'over'].indexOf(spans.at(-1)?.state);
+  const rank = ({ id, isSelected, spans }: Row) =>
+    isSelected
+      ? -2
+      : named.includes(id)
+        ? -1
+        : ['unready', 'ending', 'ready', undefined, 'over'].indexOf(spans.at(-1)?.state);
   const changed = ({ spans }: Row) => spans.at(-1)?.at ?? 0;
   rows.sort((a, b) => rank(a) - rank(b) || changed(b) - changed(a));
   return {
     ...headOf(owner),
-    tally: tallyOf(pods.map((pod) => headOf(pod).gist)),
+    edition,
+    deletedAt,
+    tally: tallyOf(pods.map(statusOf)),
     count: rows.length,
     rows: rows.slice(0, MOST.rows),
   };
+}
+
+/** `Running` alone would pass for good news. */
+function statusOf(pod: Pod): string {
+  const { gist } = headOf(pod);
+  return gist === 'Running' && !isReady(pod) ? 'unready' : gist;
 }
 
 function sumsOf(run: Run, owner: Counted): Sum[] {

@@ -73,6 +73,8 @@ export interface Counted extends KubeObject {
     readonly managedBy?: string;
     readonly schedule?: string;
     readonly scaleTargetRef?: { readonly kind: string; readonly name: string };
+    readonly minReplicas?: number;
+    readonly maxReplicas?: number;
     readonly hard?: ResourceList;
   };
   readonly status?: {

@@ -44,7 +44,7 @@ export interface Version extends Instant {
 }
 
 const FOLLOWED =
-  /^\/registry\/(pods|deployments|replicasets|controllers|statefulsets|daemonsets|jobs|cronjobs|minions|resourcequotas|persistentvolumeclaims)\//;
+  /^\/registry\/(pods|deployments|replicasets|controllers|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers|minions|resourcequotas|persistentvolumeclaims)\//;
 
 /** From what etcd has told the API servers: the store itself forgets with each compaction. */
 export const pastOf = runIndex(

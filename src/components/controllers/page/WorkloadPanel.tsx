@@ -11,11 +11,14 @@ import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { attrs, layer } from '../../../ui/svg';
 import type { PanelProps } from '../../panel';
 import { type CourseMarks, layoutCourse, type SumRow, scalingRows } from './courseLayout';
-import { sentenceOf, texts } from './courseTexts';
+import { headlineOf, texts } from './courseTexts';
 
 /** The column of sums with its gap, and the lines above and below the drawing. */
 const SUMS = 248;
 const LINES = 92;
+/** The same column in a wall's letters, and the height of the sums where they stand below. */
+const WALL_SUMS = 304;
+const SUMS_BELOW = 112;
 
 /** The workload that the selection belongs to: its pods over time, and the sum that decides what comes next. */
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
@@ -34,9 +37,12 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   shown.current = why.id;
   const isWide = size.width >= 580;
   const scale = size.width >= 900 && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
+  const isWall = variant === 'projector' && size.width >= 900;
+  const beside = isWall ? WALL_SUMS : isWide ? SUMS : variant === 'article' ? 0 : 16;
+  const stacked = variant === 'article' ? 320 : Math.max(220, size.height - LINES - SUMS_BELOW);
   const paper = {
-    width: Math.floor((size.width - (isWide ? SUMS : variant === 'article' ? 0 : 16)) / scale),
-    height: Math.floor((isWide ? Math.max(180, size.height - LINES) : 320) / scale),
+    width: Math.floor((size.width - beside) / scale),
+    height: Math.floor((isWide ? Math.max(180, size.height - LINES) : stacked) / scale),
   };
   const drawn = layoutCourse(course, instant.at, paper, say);
   const marks = drawn.marks.map((mark) =>
@@ -52,7 +58,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   }
   return (
     <div
-      className={isWide ? 'course wide' : 'course'}
+      className={isWall ? 'course wide wall' : isWide ? 'course wide' : 'course'}
       style={variant === 'article' ? undefined : { height: size.height }}
     >
       <header>
@@ -68,7 +74,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
           ))}
         </select>
         <p>
-          {sentenceOf(why, say)}{' '}
+          {headlineOf(course, say)}{' '}
           {why.cause !== 'whole' && side === 'own' && (
             <button type="button" onClick={explain}>
               {say.why(why.gist)}
@@ -88,6 +94,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
         <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
       </div>
       <div className="course-sums">
+        {course.schedule !== null && <code>schedule: "{course.schedule}"</code>}
         {scaling !== null && (
           <>
             <button type="button" onClick={() => pick(scaling.id)}>
@@ -142,7 +149,7 @@ function drawCourse(svg: SVGSVGElement, marks: CourseMarks): void {
     .selectAll<SVGGElement, CourseMarks['paths'][number]>('g')
     .data(marks.paths)
     .join((enter) => enter.append('g').call((group) => group.append('path')))
-    .call(attrs, { 'data-entity': ({ key }) => key })
+    .call(attrs, { 'data-entity': ({ key }) => (key === 'renewed' ? 'ready' : key) })
     .select('path')
     .call(attrs, { class: ({ key }) => `level-${key}`, d: ({ d }) => d });
   drawMarks(svg, marks);

@@ -1,9 +1,10 @@
 import { timeTicks } from '../../../ui/axis';
 import { fitted, type Mark, widthOf, word } from '../../../ui/marks';
+import { printTime } from '../../../ui/narration';
 import type { Size } from '../../panel';
 import type { Mean } from '../autoscaling';
-import type { Group, Level, Row, Scaling, WorkloadCourse } from '../course';
-import type { CourseTexts } from './courseTexts';
+import type { Edition, Group, Level, Row, Scaling, WorkloadCourse } from '../course';
+import { type CourseTexts, isScheduled } from './courseTexts';
 
 /** A workload over time: how many pods between which bounds, and on the same axis the life of each. CSS pixels. */
 export interface CourseMarks extends Size {
@@ -25,7 +26,7 @@ const TYPE = 12;
 const ROW = 22;
 const TOP = 14;
 const AXIS = 28;
-const BOUNDS = ['most', 'wanted', 'least'] as const;
+const BOUNDS = ['most', 'maxReplicas', 'wanted', 'minReplicas', 'least'] as const;
 
 export function layoutCourse(
   course: WorkloadCourse,
@@ -43,6 +44,8 @@ export function layoutCourse(
   const xOf = (at: number) => left + (span * (Math.max(from, at) - from)) / (to - from);
   const needed = groups.reduce((all, { count }) => all + 1 + count, 0) * ROW;
   const ground = Math.max(
+    // In a low frame the chart comes before all rows but four.
+    Math.min(96, size.height - AXIS - 4 * ROW),
     size.height * 0.33,
     Math.min(size.height * 0.5, size.height - AXIS - needed),
   );
@@ -61,11 +64,16 @@ export function layoutCourse(
     const width = xOf(retry) - xOf(now);
     marks.push({
       ...box('retry', 'vacant', xOf(now), ground - 24, width, 24),
-      words: fitted([`${say.nextTry} →`, '→'], [TYPE], width - 8, {
-        x: width - 4,
-        y: 12,
-        look: 'right',
-      }),
+      words: fitted(
+        [`${isScheduled(why.cause) ? say.nextRun : say.nextTry} →`, '→'],
+        [TYPE],
+        width - 8,
+        {
+          x: width - 4,
+          y: 12,
+          look: 'right',
+        },
+      ),
       is: { entity: 'retry', label: say.meanings.retry },
     });
   }
@@ -73,7 +81,7 @@ export function layoutCourse(
 }
 
 function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
-  const top = Math.max(
+  const peak = Math.max(
     1,
     ...levels.flatMap(({ ready, unready, most = 0, wanted = 0 }) => [
       ready + unready,
@@ -81,13 +89,19 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
       wanted,
     ]),
   );
+  // A ceiling far above all that has happened would flatten it; the sums still name it.
+  const isDrawn = (count?: number): count is number => count !== undefined && count <= 4 * peak;
+  const top = Math.max(
+    peak,
+    ...levels.flatMap((one) => [one.minReplicas, one.maxReplicas]).filter(isDrawn),
+  );
   const yOf = (count: number) => ground - ((ground - TOP) * count) / top;
   const stairs = (read: (level: Level) => number | undefined) =>
     levels
       .map((level, i) => {
         const [count, before] = [read(level), levels[i - 1]];
-        if (count === undefined) return '';
-        const start = before && read(before) !== undefined ? 'V' : `M${xOf(level.at)} `;
+        if (!isDrawn(count)) return '';
+        const start = before && isDrawn(read(before)) ? 'V' : `M${xOf(level.at)} `;
         return `${start}${yOf(count)}H${xOf(levels[i + 1]?.at ?? now)}`;
       })
       .join('');
@@ -96,7 +110,8 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
   const paths = [
     { key: 'unready', d: `${stairs(({ ready, unready }) => ready + unready)}V${ground}H${left}Z` },
     { key: 'ready', d: `${stairs(({ ready }) => ready)}V${ground}H${left}Z` },
-    ...(['wanted', 'most', 'least'] as const).map((key) => ({
+    { key: 'renewed', d: `${stairs(({ renewed }) => renewed)}V${ground}H${left}Z` },
+    ...BOUNDS.toSorted((a, b) => Number(b === 'wanted') - Number(a === 'wanted')).map((key) => ({
       key,
       d: stairs((level) => level[key]),
     })),
@@ -107,7 +122,8 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
     y: number,
     look: string,
   ): Mark => {
-    const text = say.levels[key](last[key] ?? 0);
+    const share = key === 'ready' && last.renewed > 0 ? `, ${say.renewed(last.renewed)}` : '';
+    const text = say.levels[key](last[key] ?? 0) + share;
     const width = Math.min(right, widthOf(text, TYPE) + 4);
     return {
       ...box(key, 'plain', right - width, y - 8, width, 16),
@@ -119,14 +135,14 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
   let y = Number.NEGATIVE_INFINITY;
   for (const key of BOUNDS) {
     const count = last[key];
-    if (count === undefined) continue;
+    if (!isDrawn(count)) continue;
     // Among thousands of pods the three lines may be one.
     y = Math.max(y + 16, yOf(count));
     marks.push(named(key, left - 6, y, key === 'wanted' ? 'quiet' : 'strong'));
   }
   // Words stand between two lines, in the widest gap that their band has.
   const within = (low: number, high: number) => {
-    const cuts = [low, high, ...BOUNDS.map((key) => last[key] ?? low)]
+    const cuts = [low, high, last.renewed, ...BOUNDS.map((key) => last[key] ?? low)]
       .filter((count) => count >= low && count <= high)
       .map(yOf)
       .sort((a, b) => a - b);
@@ -154,10 +170,16 @@ function chartOf({ course: { levels }, now, say, left, ground, xOf }: Sheet) {
 function listOf(sheet: Sheet): Mark[] {
   const { course, height, ground } = sheet;
   let free = Math.max(1, Math.floor((height - ground - AXIS) / ROW + 0.01));
-  const groups = course.groups.slice(-free);
+  const chosen = course.groups.find(({ rows }) => rows[0]?.isSelected);
+  const seats = new Map<Group, number>(chosen ? [[chosen, 1]] : []);
+  free = Math.max(1, free - seats.size);
+  const kept = course.groups
+    .toSorted((a, b) => Number(a === chosen) - Number(b === chosen))
+    .slice(-free);
+  const groups = course.groups.filter((group) => kept.includes(group));
   free -= groups.length;
-  const seats = new Map<Group, number>();
-  const living = ({ rows }: Group) => rows.filter(({ note }) => note !== 'removed').length;
+  const living = ({ rows }: Group) =>
+    rows.filter(({ note, isSelected }) => isSelected || note !== 'removed').length;
   for (const claim of [living, ({ rows }: Group) => rows.length])
     for (const [i, group] of groups.toSorted((a, b) => claim(a) - claim(b)).entries()) {
       const had = seats.get(group) ?? 0;
@@ -179,41 +201,56 @@ function listOf(sheet: Sheet): Mark[] {
 
 function headOf(
   { width, left, say }: Sheet,
-  { id, name, type, gist, tally }: Group,
+  { id, name, type, gist, tally, edition, deletedAt }: Group,
   hidden: number,
   y: number,
 ): Mark {
-  const head = `${type} ${gist}`;
-  const counts = tally.map(([status, count]) => `${count} ${status}`).join(', ');
-  const told =
-    hidden === 0
-      ? [head]
-      : [
-          [head, counts, say.more(hidden)].filter(Boolean).join(' · '),
-          `${head} · ${say.more(hidden)}`,
-          head,
-        ];
+  const state = deletedAt === null ? gist : say.deleted(printTime(deletedAt));
+  const head = `${type} ${state}`;
+  const version = editionIn(edition, say);
+  const counts = tally
+    .map(([status, count]) => `${count} ${status === 'unready' ? say.unready : status}`)
+    .join(', ');
+  const more = hidden > 0 && (deletedAt === null || counts !== '') ? say.more(hidden) : '';
+  const told = [
+    [version, head, more && counts, more],
+    [version, head, more],
+    [version, state, more],
+    [edition && say.ages[edition.age], state, more],
+    [state],
+  ].map((parts) => parts.filter(Boolean).join(' · '));
   return {
     ...box(id, 'plain', 0, y, width, ROW),
     words: [
       word(tail(name, left - 8), 2, ROW / 2, TYPE, 'mono strong'),
-      ...fitted(told, [TYPE], width - left, { x: left, y: ROW / 2, look: 'quiet' }),
+      ...fitted(told, [TYPE], width - left, {
+        x: left,
+        y: ROW / 2,
+        look: edition?.age === 'new' ? 'own' : 'quiet',
+      }),
     ],
     is: { entity: id, label: `${name}: ${told[0]}` },
   };
 }
 
+function editionIn(edition: Edition | null, say: CourseTexts): string {
+  if (edition === null) return '';
+  return [say.ages[edition.age], ...edition.images.map((image) => image.split('/').at(-1))].join(
+    ' · ',
+  );
+}
+
 function rowOf(
   { course, width, left, now, xOf, say }: Sheet,
-  { id, name, gist, note, spans }: Row,
+  { id, name, gist, note, spans, edition, failureAt }: Row,
   y: number,
 ): Mark[] {
-  const bars = spans.flatMap(({ at, state }, i) =>
+  const bars = spans.flatMap(({ at, state, isNew }, i) =>
     state === 'over'
       ? []
       : box(
           `${id} ${i}`,
-          `life ${state}`,
+          `life ${state}${isNew ? ' renewed' : ''}`,
           xOf(at),
           y + 3,
           Math.max(1, xOf(spans[i + 1]?.at ?? now) - xOf(at)),
@@ -221,26 +258,47 @@ function rowOf(
         ),
   );
   const state = spans.at(-1)?.state;
+  const status =
+    state === 'ready' ? '' : state === 'unready' && gist === 'Running' ? say.unready : gist;
   const parts = [
-    state === 'ready' ? '' : gist,
-    state === 'unready' && gist === 'Running' ? say.unready : '',
+    status,
+    editionIn(edition, say),
     course.scaling && (spans[0]?.at ?? 0) > course.scaling.at ? say.unseen : '',
     note === null ? '' : say.notes[note],
     ...sampleOf(course.scaling, name, say),
   ].filter(Boolean);
-  const wordings = [parts.join(', '), ...parts];
+  // Words are dropped from the end, and `Running` before all: alone it would say the opposite.
+  const wordings = parts.map((_, i) => parts.slice(0, parts.length - i).join(', '));
+  if (status === say.unready) wordings.unshift(`${gist}, ${wordings[0]}`);
+  const label = [wordings[0] ?? gist];
   const { x = left - 6, width: length = 0 } = bars.at(-1) ?? {};
-  const start = bars[0]?.x ?? left;
+  const start = failureAt === null ? (bars[0]?.x ?? left) : xOf(failureAt);
   const longest = bars.toSorted((a, b) => b.width - a.width)[0] ?? { x, width: 0 };
-  const at = (from: number, room: number, look: string) =>
-    fitted(wordings, [TYPE], room - 12, { x: from, y: ROW / 2, look });
   // Behind its bar, else in it, else before it.
-  const said = [
-    ...at(x + length + 6, width - x - length, 'quiet'),
-    ...at(x + length - 6, length, 'right'),
-    ...at(start - 6, start - left, 'right quiet'),
-    ...at(longest.x + longest.width - 6, longest.width, 'right'),
-  ];
+  const places = [
+    [x + length + 6, width - x - length, 'quiet'],
+    [x + length - 6, length, 'right'],
+    [start - 6, start - left, 'right quiet'],
+    [longest.x + longest.width - 6, longest.width, 'right'],
+  ] as const;
+  const said = wordings.flatMap((text) =>
+    places.flatMap(([from, room, look]) =>
+      fitted([text], [TYPE], room - 12, { x: from, y: ROW / 2, look }),
+    ),
+  );
+  if (failureAt !== null && spans[0]) {
+    const time = `${Math.round((spans[0].at - failureAt) / 1e6)}\u00a0s`;
+    const gap = xOf(spans[0].at) - start;
+    bars.push({
+      ...box(`${id} gap`, 'line', start, y + ROW - 3, gap, 0),
+      words: fitted([say.waited(time), time], [TYPE], gap, {
+        x: gap / 2,
+        y: -8,
+        look: 'middle quiet',
+      }),
+    });
+    label.push(say.afterFailure(time));
+  }
   // Names that were drawn differ in their last five letters.
   const own = /-([a-z0-9]{5})$/.exec(name)?.[1] ?? name;
   return [
@@ -248,7 +306,7 @@ function rowOf(
     {
       ...box(id, 'plain', 0, y, width, ROW),
       words: [word(tail(own, left - 24), 18, ROW / 2, TYPE, 'mono'), ...said.slice(0, 1)],
-      is: { entity: id, label: `${name}: ${wordings[0] || gist}` },
+      is: { entity: id, label: `${name}: ${label.join(', ')}` },
     },
   ];
 }

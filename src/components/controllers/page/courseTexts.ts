@@ -1,5 +1,6 @@
 import { sayer } from '../../../ui/i18n';
 import { printTime } from '../../../ui/narration';
+import type { WorkloadCourse } from '../course';
 import type { WhyShort } from '../workloads';
 import { texts as figure } from './workloadTexts';
 
@@ -10,6 +11,19 @@ export const texts = {
     goTo: (time: string, name: string) => `Go to ${time}, since when ${name} says so`,
     alike: (count: number) => `The same goes for ${count} more ${count === 1 ? 'pod' : 'pods'}.`,
     retry: (time: string) => `Next try at ${time}.`,
+    due: (time: string) => `Next run at ${time}.`,
+    nextRun: 'next run',
+    deleted: (time: string) => `deleted at ${time}`,
+    waited: (time: string) => `waited ${time}`,
+    afterFailure: (time: string) => `made ${time} after the last failure`,
+    renewed: (count: number) => `${count} new`,
+    ages: { old: 'old', new: 'new' },
+    limits: {
+      TooManyReplicas: 'The autoscaler wants {{wish}}, capped at {{desired}} by maxReplicas.',
+      TooFewReplicas: 'The autoscaler wants {{wish}}, held at {{desired}} by minReplicas.',
+      ScaleUpLimit: 'The autoscaler wants {{wish}}, but may not go above {{desired}} for now.',
+      ScaleDownLimit: 'The autoscaler wants {{wish}}, but may not go below {{desired}} for now.',
+    },
     nextTry: 'next try',
     looked: (time: string) => `The autoscaler at ${time}`,
     standings: {
@@ -28,7 +42,7 @@ export const texts = {
     stabilized: 'after recent proposals',
     desired: 'replicas',
     target: 'target',
-    unseen: 'newer than the average',
+    unseen: 'not counted yet',
     unready: figure.en.states.starting,
     times: (pods: number) => `× ${pods} ${pods === 1 ? 'pod' : 'pods'}, rounded up`,
     workload: 'Workload',
@@ -37,6 +51,8 @@ export const texts = {
       'Nobody wants pods now. Apply a Deployment, a StatefulSet or a Job, and it is drawn here.',
     more: (count: number) => `${count} not drawn`,
     levels: {
+      maxReplicas: (count: number) => `maxReplicas ${count}`,
+      minReplicas: (count: number) => `minReplicas ${count}`,
       most: figure.en.atMost,
       least: figure.en.atLeast,
       wanted: (count: number) => `wanted ${count}`,
@@ -47,6 +63,8 @@ export const texts = {
       most: 'No pod is added above this line: what is wanted plus maxSurge, or a Job’s parallelism.',
       least:
         'An update takes no available pod away below this line: what is wanted less maxUnavailable.',
+      maxReplicas: 'The autoscaler asks for no more, however high the load.',
+      minReplicas: 'The autoscaler asks for no fewer, however low the load.',
       wanted: 'So many pods are asked for.',
       ready: 'Pods whose condition Ready is true. Those that end are not counted.',
       unready: 'Pods that exist but cannot do their work. They count towards the upper line only.',
@@ -121,8 +139,6 @@ export const texts = {
       mayFail: 'may still fail',
     },
     notes: {
-      old: 'old version',
-      new: 'new version',
       held: 'below the partition',
       unmade: 'not made yet',
       removed: 'removed',
@@ -133,6 +149,22 @@ export const texts = {
     goTo: (time: string, name: string) => `${name}의 상태가 이렇게 된 ${time} 시점으로 가기`,
     alike: (count: number) => `다른 파드 ${count}개도 마찬가지예요.`,
     retry: (time: string) => `다음 시도는 ${time}에 해요.`,
+    due: (time: string) => `다음 실행은 ${time}에 해요.`,
+    nextRun: '다음 실행',
+    deleted: (time: string) => `${time}에 삭제됨`,
+    waited: (time: string) => `${time} 기다림`,
+    afterFailure: (time: string) => `앞의 실패 ${time} 뒤에 만듦`,
+    renewed: (count: number) => `새 버전 ${count}개`,
+    ages: { old: '옛 버전', new: '새 버전' },
+    limits: {
+      TooManyReplicas:
+        '오토스케일러는 {{wish}}개를 원하지만 maxReplicas 때문에 {{desired}}개에서 멈춰요.',
+      TooFewReplicas:
+        '오토스케일러는 {{wish}}개를 원하지만 minReplicas 때문에 {{desired}}개를 남겨요.',
+      ScaleUpLimit: '오토스케일러는 {{wish}}개를 원하지만 지금은 {{desired}}개보다 늘릴 수 없어요.',
+      ScaleDownLimit:
+        '오토스케일러는 {{wish}}개를 원하지만 지금은 {{desired}}개보다 줄일 수 없어요.',
+    },
     nextTry: '다음 시도',
     looked: (time: string) => `${time}의 오토스케일러`,
     standings: {
@@ -160,6 +192,8 @@ export const texts = {
       '지금은 파드를 원하는 쪽이 없어요. 디플로이먼트, 스테이트풀셋, 잡을 적용하면 여기에 그려져요.',
     more: (count: number) => `${count}개 생략`,
     levels: {
+      maxReplicas: (count: number) => `maxReplicas ${count}`,
+      minReplicas: (count: number) => `minReplicas ${count}`,
       most: figure.ko.atMost,
       least: figure.ko.atLeast,
       wanted: figure.ko.wants,
@@ -170,6 +204,8 @@ export const texts = {
       most: '이 선 위로는 파드를 더하지 않아요. 원하는 수 더하기 maxSurge, 잡이라면 parallelism이에요.',
       least:
         '업데이트는 이 선 아래로 쓸 수 있는 파드를 빼지 않아요. 원하는 수 빼기 maxUnavailable이에요.',
+      maxReplicas: '부하가 아무리 높아도 오토스케일러는 이보다 늘리지 않아요.',
+      minReplicas: '부하가 아무리 낮아도 오토스케일러는 이보다 줄이지 않아요.',
       wanted: '파드를 이만큼 원해요.',
       ready: 'Ready 컨디션이 참인 파드예요. 끝나는 중인 파드는 세지 않아요.',
       unready: '있지만 일할 수 없는 파드예요. 위쪽 선을 따질 때만 세어요.',
@@ -244,8 +280,6 @@ export const texts = {
       mayFail: '더 실패해도 되는 수',
     },
     notes: {
-      old: '옛 버전',
-      new: '새 버전',
       held: '파티션 아래',
       unmade: '아직 만들지 않음',
       removed: '삭제됨',
@@ -264,6 +298,20 @@ export function sentenceOf(
     (first) => first.toUpperCase(),
   );
   return (
-    sayer({ text })('text', values) + (retryAt == null ? '' : ` ${say.retry(printTime(retryAt))}`)
+    sayer({ text })('text', values) +
+    (retryAt == null ? '' : ` ${say[isScheduled(cause) ? 'due' : 'retry'](printTime(retryAt))}`)
   );
+}
+
+/** What comes next is a time of the schedule, and no second attempt. */
+export function isScheduled(cause: WhyShort['cause']): boolean {
+  return cause === 'notDue' || cause === 'missed';
+}
+
+/** A workload that has all it asks for may still have less than its autoscaler would ask for. */
+export function headlineOf({ why, scaling }: WorkloadCourse, say: CourseTexts): string {
+  const text = new Map(Object.entries(say.limits)).get(scaling?.limit ?? '');
+  return why.cause === 'whole' && text !== undefined && scaling?.stabilized != null
+    ? sayer({ text })('text', { wish: scaling.stabilized, desired: scaling.desired })
+    : sentenceOf(why, say);
 }

@@ -47,6 +47,7 @@ export const workload = panel({
   least: { width: 580, height: 360 },
   half: { width: 340, height: 200 },
   insteadOf: 'cluster',
+  givesWay: true,
   offered: ({ kube }) => kube !== null,
   asked: {
     open: { en: 'Show a workload over time', ko: '워크로드의 경과 보기' },
