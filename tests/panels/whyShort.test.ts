@@ -167,7 +167,9 @@ describe('the example of the docs', () => {
 
   test.each([358, 780])('thousands of pods stay apart and within %d pixels', (width) => {
     const web = course('deployment/web', 69);
-    const levels = [{ at: 0, ready: 1_999, unready: 2, least: 1_999, wanted: 2_000, most: 2_001 }];
+    const levels = [
+      { at: 0, ready: 1_999, renewed: 900, unready: 2, least: 1_999, wanted: 2_000, most: 2_001 },
+    ];
     const groups = web.groups.map((group) => ({
       ...group,
       count: 1_000,

@@ -278,7 +278,8 @@ function editionsOf(run: Run, root: Counted, makers: readonly Maker[]): Editions
   const specs = new Map([[newest, template.spec]]);
   for (const { versions } of makers.flatMap(({ lives }) => lives))
     for (const { object } of versions) if (object) specs.set(markOf(object), (object as Pod).spec);
-  const imagesOf = (spec?: Pod['spec']) => spec?.containers.map(({ image }) => image) ?? [];
+  const imagesOf = (spec?: Pod['spec']) =>
+    spec?.containers.flatMap(({ image }) => image ?? []) ?? [];
   const tells = (image: string) =>
     [...specs.values()].some((spec) => !imagesOf(spec).includes(image));
   const editions = new Map(
