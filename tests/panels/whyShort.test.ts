@@ -345,7 +345,7 @@ describe('further causes', () => {
       cluster: {
         nodes: 1,
         etcd: { members: 1 },
-        images: { leaky: { uses: { grows: '10Mi' } }, stuck: { hangs: '2s' } },
+        images: { leaky: { uses: { grows: '10Mi' } }, stuck: { ready: '30s' } },
       },
       objects: [
         ...updated('shop:1'),
@@ -363,7 +363,8 @@ describe('further causes', () => {
           { terminationGracePeriodSeconds: 1 },
           {
             image: 'stuck:1',
-            livenessProbe: { httpGet: { port: 80 }, periodSeconds: 2, failureThreshold: 1 },
+            readinessProbe: { httpGet: { port: 80 } },
+            livenessProbe: { httpGet: { port: 80 }, periodSeconds: 2, failureThreshold: 3 },
           },
         ),
         {
@@ -399,7 +400,7 @@ describe('further causes', () => {
     test.each([
       ['replicaset/leaky', 'outOfMemory', 'Reason: OOMKilled, Exit Code: 137'],
       ['replicaset/stuck', 'killedByProbe', 'Liveness probe failed'],
-    ])('%s is ready now and then, and else %s', (name, cause, words) => {
+    ])('whenever %s is not ready: %s', (name, cause, words) => {
       const down = Array.from({ length: 12 }, (_, i) => 20 + 9 * i).filter(
         (at) => slow.why(name, at).cause !== 'whole',
       );

@@ -1,5 +1,6 @@
 import type { Micros } from '../../kernel/types';
 import { claimsOf, type PersistentVolumeClaim } from '../../kube/storage';
+import { sinceStart } from '../../kube/time';
 import type {
   Condition,
   Deployment,
@@ -367,14 +368,17 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   if (/^\w*Image/.test(waits)) return told('image', last(/^Failed Failed to pull/), waitingOf);
   if (/^CreateContainer/.test(waits)) return told('config', undefined, waitingOf);
   const unready = unreadyOf(pod);
-  if (
-    unready.some(
-      ({ state, lastState }) => state.terminated ?? (state.waiting && lastState.terminated),
-    )
-  ) {
+  const wasKilled = last(/^Killing .* failed \w+ probe/) !== undefined;
+  // What a probe has killed runs again at once. It is over that when it has lasted twice as long as the last time.
+  const isDown = unready.some(({ state, lastState: { terminated: end } }) => {
+    if (!state.running) return state.terminated ?? end;
+    if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
+    const ended = sinceStart(scope.epoch, end.finishedAt);
+    return scope.now - ended < 2 * (ended - sinceStart(scope.epoch, end.startedAt));
+  });
+  if (isDown) {
     if (exitOf(pod).includes('OOMKilled')) return told('outOfMemory', last(/^BackOff/), exitOf);
-    if (last(/^Killing .* failed \w+ probe/))
-      return told('killedByProbe', last(/^Unhealthy (Liveness|Startup)/), exitOf);
+    if (wasKilled) return told('killedByProbe', last(/^Unhealthy (Liveness|Startup)/), exitOf);
     return told('crashes', last(/^BackOff/), exitOf);
   }
   const probe = last(/^Unhealthy/);
