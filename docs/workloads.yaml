@@ -1,4 +1,4 @@
-# Every kind of workload, most of them stuck. Open it on the page ("Open file…") and choose one.
+# Every kind of workload, most of them stuck. Open it on the page ("Open a file…") and choose one.
 apiVersion: orrery/v1
 kind: Scenario
 metadata:

@@ -74,7 +74,10 @@ export function createLessonSteps({
       // A clicker has no other key to get past a question with.
       const isAsked = horizonOf(store.getState()) === instant.at;
       skipQuestion(store);
-      const own = ownStops(store.getState())?.find((at) => at > instant.at);
+      let own = ownStops(store.getState())?.find((at) => at > instant.at);
+      // What is not computed yet only seems to be quiet.
+      if (own === instant.end.at && !run.isComplete)
+        own = Math.min(own, instant.at + Math.ceil(own / PRESSES));
       const stop = until ?? own ?? nextStop(run.lesson.steps, instant.at);
       if (stop === null) {
         // Where the next step stops comes out when the run has been computed so far.
