@@ -30,16 +30,15 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
 
   await test.step('both sides keep a choice that one of them has deleted', async () => {
-    await page.locator('.course select').selectOption('cronjob/default/report');
-    await page.getByTitle('kubectl delete cronjob/report').click();
+    await page.getByTitle('kubectl delete statefulset/db').click();
     await expect(page.locator('.last-line')).toContainText('kubectl delete');
     await page.keyboard.press('End');
     await expect(page.locator('.course')).toContainText('does not exist');
     await expect(page.locator('[data-deed]')).toHaveCount(0);
     await page.keyboard.press('d');
     await expect(page.locator('.course option:checked')).toHaveText([
-      'cronjob/report',
-      'cronjob/report',
+      'statefulset/db',
+      'statefulset/db',
     ]);
   });
 });
