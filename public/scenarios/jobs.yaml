@@ -159,20 +159,20 @@ lesson:
       facts:
         made: { count: { type: cronStarted }, between: [morning, settled] }
       options:
+        - text: { en: One, ko: 하나 }
+          if: { fact: made, equals: 1 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: All of them, ko: 전부 }
           if: { fact: made, above: 1 }
           because:
             { en: Hundreds at one moment help nobody., ko: 같은 순간에 수백 번 해도 쓸모가 없어요. }
-        - text: { en: One, ko: 하나 }
-          if: { fact: made, equals: 1 }
-          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: None, ko: 없어요 }
           because: { en: The latest one is still wanted., ko: 가장 최근 것은 아직 필요해요. }
   - stop: { moment: settled }
     answers: true
     clauses:
-      - en: One, for the latest minute.
-        ko: 가장 최근 몫 하나예요.
+      - en: One, for the latest minute, and a little late.
+        ko: 가장 최근 몫 하나가 조금 늦게 떠요.
         when: { moment: made-up }
       - en: The others never run.
         ko: 나머지는 끝내 실행되지 않아요.
@@ -198,12 +198,13 @@ closing:
     en: "Limit how late a Job may start: `startingDeadlineSeconds: 200`. Is there still a warning?"
     ko: "늦은 시작에 기한을 둬 보세요: `startingDeadlineSeconds: 200`. 경고가 또 나올까요?"
   because:
-    en: No warning. Only the minutes within the deadline are counted, and the latest still runs.
-    ko: 경고는 없어요. 기한 안에 놓친 것만 세고, 그중 마지막은 여전히 실행해요.
+    en: No warning. Only the outlined minutes, within the deadline, are counted, and the latest still runs.
+    ko: 경고는 없어요. 기한 안에 놓친 것(테두리 친 칸)만 세고, 그중 마지막은 여전히 실행해요.
   deeds:
     - label: { en: Go back and set it, ko: 되돌아가서 넣기 }
       at: 50542s
       after: 16s
+      rests: true
       actions:
         - do: apply
           objects:

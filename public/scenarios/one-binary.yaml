@@ -5,7 +5,7 @@ metadata:
   title: { en: "One binary, one leader", ko: "바이너리 하나, 리더 하나" }
   summary: &takeaway
     en: The controllers are one process, and one copy of it works. If it dies, repairs pause, not pods.
-    ko: 컨트롤러들은 한 프로세스이고, 그중 하나만 일해요. 그것이 죽으면 파드는 그대로이고 복구만 쉬어요.
+    ko: 컨트롤러들은 한 프로세스이고, 그 사본 중 하나만 일해요. 그것이 죽으면 파드는 그대로이고 복구만 쉬어요.
   question: { en: Who repairs when the repairer dies?, ko: 고치는 쪽이 죽으면 누가 고칠까요? }
   topic: controllers
   level: 2
@@ -74,11 +74,11 @@ lesson:
     through: [{ moment: again }]
     show: [process, second, lease, countdown]
     clauses:
-      - en: Two copies run. Only the one that holds the lease works,
-        ko: 둘이 떠 있지만 리스를 쥔 쪽만 일해요.
+      - en: Two copies run. Only the one that holds the lease works.
+        ko: 사본 둘이 떠 있지만 리스를 쥔 쪽만 일해요.
         when: { moment: renews, plus: 200ms }
-      - en: and it keeps renewing it.
-        ko: 그리고 리스를 계속 갱신해요.
+      - en: It keeps renewing it. This is leader election.
+        ko: 리스는 계속 갱신해요. 이것이 리더 선출이에요.
         when: { moment: again, plus: 100ms }
     noteRef: C4
   - stop: 14700ms
@@ -102,7 +102,7 @@ lesson:
           because:
             en: The other copy may not begin before the lease has run out.
             ko: 리스가 끝나기 전에는 시작할 수 없어요.
-        - text: { en: In 15 to 20 s, ko: 15~20초쯤 뒤에 }
+        - text: { en: In 15 to 20 s, ko: 15~20 s 뒤에 }
           if: { moment: made }
           because:
             { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
@@ -116,11 +116,11 @@ lesson:
     show: [process, second, lease, countdown, pods, turns]
     facts: { gap: { between: [killed, elected] } }
     clauses:
-      - en: The other copy waits for the lease to run out.
-        ko: 다른 쪽은 리스가 끝나기를 기다려요.
+      - en: The other copy waits out the lease, checking only every few seconds.
+        ko: 다른 쪽은 리스가 끝났는지 몇 초에 한 번씩만 확인해요.
         when: { moment: elected, plus: -100ms }
-      - en: After {gap} it takes over and creates the pod.
-        ko: "{gap} 뒤에 이어받아 파드를 만들어요."
+      - en: So it takes over after {gap}, and creates the pod.
+        ko: "그래서 {gap} 뒤에야 이어받아 파드를 만들어요."
         when: { moment: made }
     noteRef: C4
   - stop: { moment: healed }
@@ -141,6 +141,16 @@ lesson:
         ko: 이 프로그램의 파드에 적혀 있어서 kubectl로 볼 수 있어요.
         when: 42500ms
     noteRef: C5
+  - stop: 46s
+    show: [process, second, lease, countdown, pods]
+    clauses:
+      - en: The first copy is started again, and stands by.
+        ko: 죽었던 사본은 다시 시작되어 대기해요.
+        when: 43500ms
+      - en: All three pods run.
+        ko: 파드는 셋 다 돌고 있어요.
+        when: 46s
+    noteRef: C4
 closing:
   takeaway: *takeaway
   note: C4

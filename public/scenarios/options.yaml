@@ -78,6 +78,7 @@ moments:
   created:
     when: { event: { type: replied, where: { resource: pods, code: 201 } }, after: second }
   early-sent: { when: { event: { type: asked }, after: early } }
+  answered: { when: { event: { type: replied, where: { path: /api } }, after: early } }
   still:
     when: { event: { type: replied, where: { path: /api, code: 401 } }, after: early }
   late-sent: { when: { event: { type: asked }, after: late } }
@@ -165,12 +166,14 @@ lesson:
         en: Does the server know her?
         ko: 서버가 Ann을 알아볼까요?
       options:
-        - text: { en: Only after a restart, ko: 다시 시작해야 돼요 }
-          if: { before: [still, known] }
         - text: { en: Yes, ko: 네 }
+          if: { fact: code, equals: 200 }
           because:
             en: This file is read once, at the start.
             ko: 이 파일은 시작할 때 한 번만 읽어요.
+        - text: { en: Only after a restart, ko: 다시 시작해야 돼요 }
+      facts:
+        code: { field: code, of: answered }
   - stop: { moment: still }
     answers: true
     show: [stations, request, file, token-auth-file]

@@ -66,6 +66,7 @@ moments:
   failed: { when: { event: *done, after: down } }
   twice: { when: { event: *done, after: failed } }
   thrice: { when: { event: *done, after: twice } }
+  ninth: { when: { path: pods.labels.app=web.active, equals: 9, after: thrice } }
 poster: 17900ms
 expect:
   - { at: 17900ms, path: &waiting queues.replicaset-controller.waiting, equals: 1 }
@@ -77,9 +78,9 @@ lesson:
     stop: 16600ms
     show: [changes, queue, keys, worker]
     clauses:
-      - en: "`web` changes while a controller’s worker is busy with `blog`."
-        ko: "컨트롤러의 워커가 `blog`를 보는 사이에 `web`이 바뀌어요."
-      - en: "Only its key, the name, goes into the work queue."
+      - en: "ReplicaSet `web` changes while a worker is on another, `blog`."
+        ko: "워커가 레플리카셋 `blog`를 보는 사이 `web`도 바뀌어요."
+      - en: "Only its key, the name, enters the controller’s work queue."
         ko: "작업 큐에는 키, 곧 이름만 들어가요."
         when: 16600ms
     noteRef: C6
@@ -88,8 +89,8 @@ lesson:
     clauses:
       - en: The worker takes the name.
         ko: 워커가 이름을 꺼내요.
-      - en: It compares what is with what should be.
-        ko: 실제와 원하는 상태를 비교해요.
+      - en: It compares the pods wanted with those there.
+        ko: 원하는 파드 수와 있는 수를 비교해요.
         when: 17150ms
     noteRef: C6
   - stop: 17800ms
@@ -102,28 +103,24 @@ lesson:
     ask:
       kind: choice
       at: queue
-      question:
-        { en: How often is its name in the queue now?, ko: 지금 큐에는 그 이름이 몇 번 있을까요? }
+      question: { en: How many more looks will that take?, ko: 그 때문에 몇 번을 더 보게 될까요? }
       reveal: 17900ms
       options:
-        - text: { en: Five times, ko: 다섯 번 }
+        - text: { en: "Five, one for each", ko: 변화마다 한 번씩 }
           if: { at: reveal, path: *waiting, equals: 5 }
           because:
-            {
-              en: "It keeps names, and each name once.",
-              ko: "큐에는 이름만, 그것도 한 번씩만 있어요.",
-            }
-        - text: { en: Once, ko: 한 번 }
-          if: { at: reveal, path: *waiting, equals: 1 }
-          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
-        - text: { en: "Not at all: the worker has it", ko: "없어요, 워커가 쥐고 있으니까요" }
+            { en: "The queue keeps each name once.", ko: "큐에는 이름만, 그것도 한 번씩만 있어요." }
+        - text: { en: "None: it is on it", ko: "이미 보고 있으니 더 안 봐요" }
+          if: { at: reveal, path: *waiting, equals: 0 }
           because: { en: Then the changes would be missed., ko: 그러면 그 변화들을 놓치게 돼요. }
+        - text: { en: One for all five, ko: 다 합쳐서 한 번 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: 17900ms
     answers: true
     show: [changes, queue, keys, worker, counts]
     clauses:
-      - en: Once. A name that waits already gets no second place.
-        ko: 한 번이에요. 이미 기다리는 이름은 또 줄을 서지 않아요.
+      - en: One. The name is noted once, and held until the worker is done.
+        ko: 한 번이에요. 이름은 한 번만 적히고, 워커가 끝날 때까지 기다려요.
         when: 17900ms
     noteRef: C6
   - stop: { moment: again }
@@ -149,8 +146,8 @@ lesson:
     stop: { moment: failed }
     show: [queue, keys, worker, counts, server, ladder]
     clauses:
-      - en: Next time the API server is down.
-        ko: 다음번에는 API 서버가 꺼져 있어요.
+      - en: A ninth pod is wanted, but the API server is down.
+        ko: 아홉째 파드가 필요한데 API 서버가 꺼져 있어요.
       - en: The look fails, and the name comes back after a wait.
         ko: 실패한 이름은 잠시 기다렸다 다시 와요.
         when: { moment: failed }
@@ -165,6 +162,17 @@ lesson:
         ko: 기다림은 두 배씩 길어져요.
         when: { moment: thrice }
     noteRef: C6
+  - stop: 40100ms
+    through: [{ moment: ninth }]
+    show: [queue, keys, worker, server]
+    clauses:
+      - en: The API server is back, and a retry makes the ninth pod.
+        ko: API 서버가 돌아오자 재시도가 아홉째 파드를 만들어요.
+        when: { moment: ninth }
+      - en: Later the worker is busy with `blog` again.
+        ko: 얼마 뒤 워커는 다시 `blog`를 봐요.
+        when: 40100ms
+    noteRef: C6
 closing:
   takeaway: *takeaway
   note: C6
@@ -172,13 +180,14 @@ closing:
     en: Each controller has its own queue of keys. This one was given one slow worker; really it has five quick ones.
     ko: 키를 담는 큐는 컨트롤러마다 따로 있어요. 여기서는 느린 워커 하나였지만 실제로는 빠른 워커가 다섯이에요.
   challenge:
-    en: Delete two pods while the worker is busy.
-    ko: 워커가 바쁠 때 파드 둘을 지워 보세요.
+    en: Delete two of the nine pods while the worker is busy.
+    ko: 워커가 바쁠 때 파드 아홉 중 둘을 지워 보세요.
   because:
     en: Both pods put their owner’s name into the queue. One look found two missing.
     ko: 두 파드 모두 소유자의 이름을 큐에 넣었어요. 한 번 보고 둘이 모자란 것을 알았어요.
   deeds:
     - label: { en: Delete two pods, ko: 파드 둘 지우기 }
       at: 40100ms
-      after: 2200ms
+      after: 1800ms
+      rests: true
       actions: [{ do: delete, object: pod, selector: app=web, first: 2 }]

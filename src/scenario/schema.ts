@@ -364,6 +364,7 @@ const closing = v.strictObject({
           label: bilingual,
           at: v.optional(v.nullable(duration), null),
           after: v.optional(duration),
+          rests: v.optional(v.boolean()),
           because: v.optional(bilingual),
           actions: v.pipe(
             v.array(action),

@@ -153,6 +153,8 @@ export interface Closing {
     readonly at: Micros | null;
     /** So long its result takes to show, and the rule is kept back. */
     readonly after?: Micros | undefined;
+    /** The run pauses then: the result would pass before it is read. */
+    readonly rests?: boolean | undefined;
     /** In place of the closing's, where that would give away the other buttons. */
     readonly because?: Bilingual | undefined;
     readonly actions: readonly Action[];

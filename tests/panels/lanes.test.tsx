@@ -71,7 +71,7 @@ test('an idle lane is folded until it is chosen', async () => {
 
 test('a key that has failed has its error and its place on the ladder', async () => {
   const { steps } = await on.session.query('lesson', {});
-  await look((steps.at(-1)?.at ?? 0) / 1e6 + 0.001);
+  await look((steps.at(-2)?.at ?? 0) / 1e6 + 0.001);
   expect(click('later default/web')).toMatch(/in a row: 3\. .*connection refused/);
   expect(click('ladder default/web')).toMatch(/5\sms → 10\sms → 20\sms/);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
+import { stretches } from '../../src/app/timeline/bands';
 import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
 import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
@@ -94,16 +95,22 @@ test('zero-of-three waits for the next try when the quota has gone', () => {
 });
 
 test.each(SEEDS)('work-queue shows one key for five changes, then the ladder, seed %i', (seed) => {
-  const [waits, taken, asked, once, again, looked, failed, thrice] = picturesOf('work-queue', seed);
-  expect(waits).toMatch(/Worker web wants 3 web blog$/);
-  expect(taken).toMatch(/empty Worker 3 wanted 2 there web$/);
-  expect(asked).toMatch(/queue \? Worker 3 wanted 2 there (web wants \d ){5}web$/);
-  expect(once).toMatch(/wants 8 web added 5 times web$/);
-  expect(again).toMatch(/empty Worker 8 wanted 3 there web$/);
+  const [waits, taken, asked, once, again, looked, failed, thrice, back] = picturesOf(
+    'work-queue',
+    seed,
+  );
+  expect(waits).toMatch(/Worker web( wants|:) 3 pods web blog$/);
+  expect(taken).toMatch(/empty Worker 1 missing 3 wanted 2 there web$/);
+  expect(asked).toMatch(
+    /queue \? Worker 1 missing 3 wanted 2 there (web( wants|:) \d pods ){5}web$/,
+  );
+  expect(once).toMatch(/8 pods web 5 changes, 1 entry web$/);
+  expect(again).toMatch(/empty Worker 5 missing 8 wanted 3 there web$/);
   expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
-  expect(looked).not.toContain('web wants');
+  expect(looked).not.toMatch(/web( wants|:)/);
   expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
   expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);
+  expect(back).toMatch(/API server \+1 pod .* blog$/);
 });
 
 test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
@@ -114,15 +121,36 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(options).toContain('--leader-elect-lease-duration=15s');
 });
 
+test('work-queue has one row for each deleted pod, and no old result beside them', () => {
+  const after = taskOf('work-queue');
+  expect(after(0.8).match(/a pod deleted/g)).toHaveLength(2);
+  expect(after(0.8)).toMatch(/API server Wait .* 2 changes, 1 entry/);
+  expect(after(2.2)).toContain('+2 pods web, in one look');
+});
+
+test('a side of a cut without an etcd member lacks no leader', () => {
+  const scenario = lesson('one-binary');
+  const history = new Runs(scenario, 42, partsFor(scenario.cluster)).open([
+    { at: 1e6, action: { do: 'isolate', target: 'controller-manager-2' } },
+  ]);
+  history.stepAt(2e6);
+  const { cuts } = history;
+  const bands = [{ member: 'e1', term: 2, from: 0, to: null, side: 'A' }];
+  expect(cuts[0]?.sides).toHaveLength(2);
+  expect(stretches({ start: 0, end: 2e6, events: [], bands, cuts }, 2e6, 2)).toMatchObject([
+    { member: 'e1', side: '' },
+  ]);
+});
+
 test('every message of one-binary can be drawn, that of a static pod too', () => {
   const { history } = told(lesson('one-binary'), 42);
   expect([...history.all()].map((event) => pastFlight(event)?.type)).toContain('StaticPod');
 });
 
 test.each([
-  ['jobs', /latest of 4 startingDeadlineSeconds: 200 no warning$/],
-  ['work-queue', /\+2 pods web, in one look/],
-  ['one-binary', /Copy 1 works .* Copy 2 stands by/],
+  ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
+  ['work-queue', /2 missing API server Wait .* 9 wanted 7 there/],
+  ['one-binary', /Copy 1 works .* Copy 2 cut off .* ✕/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
 ])('%s tells the result of its task only when the picture has it', (id, result) => {
@@ -138,6 +166,6 @@ test('jobs shows doubled waits, and one Job for the night only after the guess',
   const [, , , complete, , asked, answered, warned] = picturesOf('jobs', 42);
   expect(complete).toMatch(/10 s ✕ 20 s ✕ 40 s ✕ ✓ 3 failed backoffLimit: 6 Complete$/);
   expect(asked).toMatch(/840 missed$/);
-  expect(answered).toMatch(/840 missed one Job, for 08:00: the latest of 840$/);
+  expect(answered).toMatch(/840 missed for 08:00, [1-9]\d s late: the latest of 840$/);
   expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
 });

@@ -20,13 +20,12 @@ export default function OwnRun() {
   const missed = useAnswer('missed', run?.isComplete === true ? {} : null, key) ?? [];
   const done = ownDeeds({ run, branches }).map(({ action }) => action);
   const words = texts[lang];
+  const yours = words.yours(tellDone(done, lang, buttons));
   return (
     <>
-      <p data-own-run>
-        {words.yours(tellDone(done, lang, buttons))}
-        {because && ` ${because}`}
-      </p>
+      <p data-own-run>{because ?? yours}</p>
       <p>
+        {because && yours}
         {!isTask &&
           missed.length > 0 &&
           words.missed(missed.map((one) => tellAction(one, lang)).join(', '))}{' '}

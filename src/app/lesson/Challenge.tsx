@@ -1,5 +1,4 @@
 import './end.css';
-import type { Action } from '../../components/list';
 import { obstacleToActing } from '../../store/acting';
 import { ownDeeds } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
@@ -14,33 +13,40 @@ export default function Challenge() {
   const deeds = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
   const canAct = useOrreryState(obstacleToActing) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
-  const { session } = useOrrery();
+  const { session, store } = useOrrery();
   // A deed shows nothing until time goes on.
   const isHeld = useOrreryState(
     (state) => state.playback.state === 'paused' && ownDeeds(state).length > 0,
   );
   if (task === undefined) return null;
-  async function attempt(at: number | null, actions: readonly Action[]): Promise<void> {
+  async function attempt({
+    at,
+    actions,
+    after = 0,
+    rests,
+  }: NonNullable<typeof deeds>[number]): Promise<void> {
     if (at !== null) {
       session.step({ at });
       await session.settled();
     }
+    const shownAt = store.getState().instant.at + after;
     await session.act(actions);
-    session.play();
+    if (rests) session.playTo(shownAt);
+    else session.play();
   }
   return (
     <p className="challenge" role="status" lang={lang}>
       <strong>{texts[lang].tryIt}</strong>{' '}
       <Words segments={renderNarration(task[lang], facts, lang)} lang={lang} />
-      {deeds?.map(({ label, at, actions }) => (
+      {deeds?.map((deed) => (
         <button
-          key={label.en}
+          key={deed.label.en}
           type="button"
           className="btn deed"
-          disabled={!canAct && at === null}
-          onClick={() => void attempt(at, actions)}
+          disabled={!canAct && deed.at === null}
+          onClick={() => void attempt(deed)}
         >
-          {label[lang]}
+          {deed.label[lang]}
         </button>
       ))}
       <span className={isHeld ? 'go-on' : 'go-on unneeded'}>

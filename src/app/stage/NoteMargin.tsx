@@ -14,7 +14,9 @@ export function NoteMargin({ code }: { code: string }) {
   return (
     <aside className="note-margin" data-note={claim.code}>
       <p>
-        <b>{say('note.says', { topic: claim.topic[lang] })}</b>{' '}
+        <b>
+          {say(claim.margin === null ? 'note.says' : 'note.errs', { topic: claim.topic[lang] })}
+        </b>{' '}
         <Struck text={claim.claim[lang]} wrong={claim.wrong?.[lang]} />
       </p>
       {other !== null && (

@@ -113,7 +113,9 @@ export function stretches(
   rowsMax: number,
 ): readonly Stretch[] {
   const { start, bands } = timeline;
-  const cuts = timeline.cuts.filter((cut) => cut.sides.length > 1 && cut.from < end);
+  const cuts = timeline.cuts
+    .map((cut) => ({ ...cut, sides: cut.sides.filter((side) => !side.isVoteless) }))
+    .filter((cut) => cut.sides.length > 1 && cut.from < end);
   if (bands.length === 0 || end <= start) return [];
   const ends = [...bands, ...cuts].flatMap(({ from, to }) => [from, to ?? end]);
   const inside = ends.filter((time) => time > start && time < end);

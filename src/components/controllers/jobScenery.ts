@@ -55,6 +55,8 @@ export interface Start {
   readonly job: string;
   readonly due: number;
   readonly missed: number;
+  /** Whole seconds after it was due. */
+  readonly late: number;
 }
 
 const HOUR = 3_600;
@@ -115,7 +117,7 @@ function timetableOf(
   cron: CronJob,
   objects: readonly KubeObject[],
   now: number,
-  { history, step }: Moment,
+  { history, step, at }: Moment,
 ): Timetable {
   const created = secondsOf(cron.metadata.creationTimestamp);
   const since = Math.max(Math.floor(created / HOUR), Math.floor(now / HOUR) - HOURS + 1) * HOUR;
@@ -123,7 +125,12 @@ function timetableOf(
   for (let id = 0; id < step; id += 1)
     for (const { reason, data } of history.event(id)?.notes ?? [])
       if (reason === 'cronStarted' && data.cronjob === keyOf(cron) && Number(data.due) >= since)
-        started.push({ job: String(data.job), due: Number(data.due), missed: Number(data.missed) });
+        started.push({
+          job: String(data.job),
+          due: Number(data.due),
+          missed: Number(data.missed),
+          late: Math.floor(now - (at - (history.event(id)?.at ?? at)) / 1e6 - Number(data.due)),
+        });
   const read = calendarOf(cron.spec);
   const next = typeof read === 'string' ? () => Infinity : read;
   const met = new Set(started.map(({ due }) => due - (due % 60)));

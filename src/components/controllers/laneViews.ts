@@ -12,6 +12,7 @@ import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { historiesIn, type Mvcc, newest, prefixInterval } from '../etcd/mvcc/keys';
 import type { KubectlState } from '../kubectl/types';
+import { isCut } from '../network/sim/state';
 import type { Chain } from './ownerChain';
 import { controlledBy, known } from './sim/caches';
 import { CONTROLLERS } from './sim/manager';
@@ -36,6 +37,8 @@ export interface LanesView {
 export interface Copy {
   readonly name: string;
   readonly role: 'leads' | 'standsBy' | 'stopped' | 'paused';
+  /** The network lets it talk to no API server. */
+  readonly isCutOff: boolean;
   /** When it saw the lease change: it counts from there, not from what is written in it. null = never. */
   readonly seenAt: Micros | null;
   /** A leader that has not renewed by then exits. */
@@ -95,8 +98,10 @@ export function lanesAt(moment: Moment): LanesView {
     const { name, status, election, controllers, connection } = state;
     const synced = notesOf(lately(moment, name), 'synced').filter(({ key }) => key !== ROUND);
     const lags = Object.entries(connection.informers).map((one) => lagOf(store, ...one));
+    const [net, id] = [moment.world.network, `controllers/${name}`] as const;
     return {
       name,
+      isCutOff: connection.servers.every((one) => isCut(net, id, one) || isCut(net, one, id)),
       role: status !== 'running' ? status : isLeading(state) ? 'leads' : 'standsBy',
       seenAt: election.seen === null ? null : election.seenAt,
       givesUpAt: election.since + election.times.renewDeadline,
@@ -238,7 +243,7 @@ export interface QueueView {
   }[];
   /** What the first worker has read for its key. */
   readonly sees: { readonly wants: number; readonly has: number } | null;
-  /** The newest sync that found pods missing, or too many. */
+  /** The newest sync that found pods missing, or too many, until the count is upset anew. */
   readonly did: { readonly key: string; readonly pods: number } | null;
   readonly isServed: boolean;
 }
@@ -250,29 +255,20 @@ export function queueAt(moment: Moment): QueueView | null {
   const controller = CONTROLLERS.find((one) => one.name === name);
   if (!manager || !state || !controller) return null;
   const lane = laneOf(moment, manager, controller, [], []);
-  const changes = lane.waiting.flatMap(({ key }) =>
-    causesOf(moment, state, key).flatMap(({ id, body }) => {
-      const change = (body as Partial<ApiWatch>).events?.at(-1);
-      if (change === undefined) return [];
-      const { metadata } = change.object;
-      const isDeleted = change.type === 'DELETED' || metadata.deletionTimestamp !== undefined;
-      return {
-        id: String(id),
-        key,
-        name: metadata.name,
-        replicas: scaledTo(moment, change.object),
-        isDeleted,
-      };
-    }),
+  const reports = lane.waiting.flatMap(({ key }) =>
+    causesOf(moment, state, key)
+      .flatMap((event) => changeIn(moment, event))
+      .map((one) => ({ ...one, key })),
+  );
+  // One deletion is reported several times: the pod is marked, it stops, it is gone.
+  const changes = reports.filter(
+    (one) =>
+      !one.isDeleted ||
+      one === reports.find(({ name, isDeleted }) => isDeleted && name === one.name),
   );
   const syncing = state.workers.find((one) => one.syncing !== null)?.syncing;
   const caches = syncing?.known?.caches;
   const set = caches && known(caches, 'replicasets', syncing.key);
-  const [did] = notesOf(
-    lately(moment, manager.name, moment.at),
-    'tooFewReplicas',
-    'tooManyReplicas',
-  );
   return {
     kind: 'queue',
     lane,
@@ -284,9 +280,33 @@ export function queueAt(moment: Moment): QueueView | null {
           has: controlledBy(caches, 'pods', set.metadata.uid).filter(isActive).length,
         }
       : null,
-    did: did ? { key: String(did.replicaSet), pods: Number(did.wants) - Number(did.has) } : null,
+    did: resultOf(moment, manager.name),
     isServed: statesOf<ApiServerState>(moment, 'apiserver').some((one) => one.status === 'running'),
   };
+}
+
+function changeIn(moment: Moment, { id, body }: SimEvent) {
+  return ((body as Partial<ApiWatch>).events ?? []).slice(-1).map(({ type, object }) => ({
+    id: String(id),
+    name: object.metadata.name,
+    replicas: scaledTo(moment, object),
+    isDeleted: type === 'DELETED' || object.metadata.deletionTimestamp !== undefined,
+  }));
+}
+
+function resultOf(moment: Moment, copy: string): QueueView['did'] {
+  const events = lately(moment, copy, moment.at);
+  for (const [i, event] of events.entries()) {
+    const [did] = notesOf([event], 'tooFewReplicas', 'tooManyReplicas');
+    if (did === undefined) continue;
+    const pods = Number(did.wants) - Number(did.has);
+    const isOld = events
+      .slice(0, i)
+      .flatMap((later) => changeIn(moment, later))
+      .some(({ replicas, isDeleted }) => replicas !== null || (isDeleted && pods > 0));
+    return isOld ? null : { key: String(did.replicaSet), pods };
+  }
+  return null;
 }
 
 function scaledTo({ world }: Moment, object: KubeObject): number | null {

@@ -33,6 +33,7 @@ export function viewNetwork(
             members: side,
             majority:
               side.filter((name) => voters.includes(name)).length >= majority(voters.length),
+            ...(!side.some((name) => voters.includes(name)) && { isVoteless: true }),
           })),
     cuts: Object.keys(net.cuts).map(endsOf),
     cutSince: net.cutSince,

@@ -84,6 +84,8 @@ export interface NetworkView {
     readonly letter: string;
     readonly members: readonly string[];
     readonly majority: boolean;
+    /** Nobody here has a vote, so no leader is missing. */
+    readonly isVoteless?: true;
   }[];
   /** Directed member links that are cut now, short names. */
   readonly cuts: readonly { readonly from: string; readonly to: string }[];

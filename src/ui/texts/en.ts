@@ -29,6 +29,7 @@ export const en = {
   'narration.none': 'This scenario has no lesson. Play it and watch.',
   'narration.missing': '(no value in this run)',
   'narration.pending': '(being computed)',
+  'note.errs': 'Study note ({{topic}}), with a mistake in it:',
   'note.says': 'Study note ({{topic}}):',
   'note.margin': 'In practice',
   'hint.keys': 'Space plays, → steps, click anything to inspect it.',

@@ -238,8 +238,9 @@ function tries(setting: Setting, job: Work): Mark[] {
   ];
 }
 
-function clockOf(time: number): string {
-  return [(time / HOUR) % 24, (time / 60) % 60]
+function clockOf(time: number, places = 2): string {
+  return [(time / HOUR) % 24, (time / 60) % 60, time % 60]
+    .slice(0, places)
     .map((part) => String(Math.floor(part)).padStart(2, '0'))
     .join(':');
 }
@@ -248,11 +249,11 @@ function clock({ view: { now, isOff }, say, paper, isNarrow }: Setting): Mark {
   const state = isOff ? say.off : '';
   return isNarrow
     ? mark('clock', 'plain', area(178, 6, 180, 24), say.clock, [
-        word(clockOf(now), 180, 12, 20, 'right mono strong'),
-        word(state, 112, 12, 12, 'right no'),
+        word(clockOf(now, 3), 180, 12, 20, 'right mono strong'),
+        word(state, 76, 12, 12, 'right no'),
       ])
     : mark('clock', 'plain', area(0, 86, 260, 60), say.clock, [
-        word(clockOf(now), 0, 30, 44, 'mono strong'),
+        word(clockOf(now, 3), 0, 30, 44, 'mono strong'),
         word(state, 0, 68, paper.type, 'no'),
       ]);
 }
@@ -372,7 +373,7 @@ function margin(setting: Setting, cron: Timetable, cell: (time: number) => Area)
     const at = cell(start.due);
     const side = start.due % HOUR < HOUR / 2 ? 1 : -1;
     const stem = area(at.x + at.width / 2, at.y + at.height, 0, type * 0.9);
-    const text = say.madeUp(clockOf(start.due), start.missed);
+    const text = say.madeUp(clockOf(start.due), start.late, start.missed);
     const length = widthOf(text, type);
     const x = side > 0 ? stem.x + type : stem.x - type - length;
     const foot = stem.y + stem.height;
@@ -388,6 +389,24 @@ function margin(setting: Setting, cron: Timetable, cell: (time: number) => Area)
       mark('made up', 'plain', label, whyStarted(setting, start), [
         word(text, 0, type / 2, type, 'strong own'),
       ]),
+    );
+  }
+  if (start !== undefined && deadline !== null && start.missed < count) {
+    const counted = cron.missed
+      .flatMap(({ from, minutes: length }) => Array.from({ length }, (_, i) => from + 60 * i))
+      .filter((time) => time < start.due)
+      .concat(start.due)
+      .slice(-start.missed);
+    const why = say.deadline(say.seconds(deadline));
+    marks.push(
+      ...counted.map((time) =>
+        mark(
+          `counted ${time}`,
+          'kept cell',
+          cell(time),
+          time === start.due ? whyStarted(setting, start) : why,
+        ),
+      ),
     );
   }
   const below = y + 2 * type;
@@ -419,7 +438,7 @@ function margin(setting: Setting, cron: Timetable, cell: (time: number) => Area)
         say.deadline(say.seconds(deadline)),
         [
           word(`startingDeadlineSeconds: ${deadline}`, 0, 0.8 * type, Math.min(small, 16), 'mono'),
-          word(start ? say.noWarning : '', 0, 2.3 * type, type, 'strong own'),
+          word(start ? say.noWarning(start.missed) : '', 0, 2.3 * type, type, 'strong own'),
         ],
       ),
     );
@@ -458,12 +477,13 @@ export const texts = {
     unmet: (time: string, count: number) => `Due from ${time} on, and without a Job: ${count} min.`,
     missed: (count: number) => `${count} missed`,
     count: 'So many of these minutes were due and got no Job in time.',
-    madeUp: (time: string, count: number) => `one Job, for ${time}: the latest of ${count}`,
+    madeUp: (time: string, late: number, count: number) =>
+      `for ${time}, ${late} s late: the latest of ${count}`,
     warning: (name: string) =>
       `An event of the type Warning. kubectl describe cronjob ${name} shows it.`,
     deadline: (time: string) =>
       `What was due more than ${time} ago is neither started nor counted.`,
-    noWarning: 'no warning',
+    noWarning: (count: number) => `${count} counted, no warning`,
   },
   ko: {
     deployment: '디플로이먼트',
@@ -494,10 +514,11 @@ export const texts = {
     unmet: (time: string, count: number) => `${time}부터 ${count}분 동안, 때가 됐는데 잡이 없어요.`,
     missed: (count: number) => `${count}번 놓침`,
     count: '때가 됐는데 제때 잡을 받지 못한 칸의 수예요.',
-    madeUp: (time: string, count: number) => `${time} 몫의 잡 하나: ${count}번 중 마지막`,
+    madeUp: (time: string, late: number, count: number) =>
+      `${time} 몫, ${late}초 늦음: ${count}번 중 마지막`,
     warning: (name: string) =>
       `Warning 이벤트예요. kubectl describe cronjob ${name} 명령으로 볼 수 있어요.`,
     deadline: (time: string) => `${time} 넘게 지난 실행은 시작하지도, 세지도 않아요.`,
-    noWarning: '경고 없음',
+    noWarning: (count: number) => `${count}번만 셈, 경고 없음`,
   },
 };

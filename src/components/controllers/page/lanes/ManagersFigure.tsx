@@ -73,7 +73,7 @@ function copies({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
     const layer = i === 0 ? 'process' : 'second';
     const works = copy.role === 'leads';
     const isStopped = copy.role === 'stopped';
-    const tone = works ? 'own strong' : isStopped ? 'no strong' : 'quiet';
+    const tone = works ? 'own strong' : isStopped || copy.isCutOff ? 'no strong' : 'quiet';
     const state = show.has('countdown') ? standing(copy, now, say) : say.roles[copy.role][0];
     const columns = (isNarrow ? 1 : 2) + (isAlone ? 1 : 0);
     const top = isNarrow && isAlone ? 34 : 54;
@@ -94,9 +94,18 @@ function copies({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
       {
         ...frame,
         key: copy.name,
-        look: works ? 'leaf kept' : isStopped ? 'vacant denied' : 'leaf',
+        look: works
+          ? 'leaf kept'
+          : isStopped
+            ? 'vacant denied'
+            : copy.isCutOff
+              ? 'leaf denied'
+              : 'leaf',
         layer,
-        is: { entity: `controllers/${copy.name}`, label: say.roles[copy.role][1] },
+        is: {
+          entity: `controllers/${copy.name}`,
+          label: (copy.isCutOff && !isStopped ? say.cut : say.roles[copy.role])[1],
+        },
         words: [
           word(
             isAlone ? 'kube-controller-manager' : say.copy(i + 1),
@@ -144,19 +153,20 @@ function lease({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
     width: card.width - 2 * edge,
     height: type * 0.4,
   };
-  const tie: Area = isNarrow
-    ? {
-        x: holder === 0 ? 86 : 272,
-        y: card.y + card.height,
-        width: 0,
-        height: copy.y - card.y - card.height,
-      }
-    : {
-        x: holder === 0 ? copy.width : card.x + card.width,
-        y: card.y + card.height / 2,
-        width: card.x - copy.width,
-        height: 0,
-      };
+  const tie = (i: number): Area =>
+    isNarrow
+      ? {
+          x: i === 0 ? 86 : 272,
+          y: card.y + card.height,
+          width: 0,
+          height: copy.y - card.y - card.height,
+        }
+      : {
+          x: i === 0 ? copy.width : card.x + card.width,
+          y: card.y + card.height / 2,
+          width: card.x - copy.width,
+          height: 0,
+        };
   const name = holder < 0 ? '–' : say.copy(holder + 1);
   const left = show.has('countdown') ? text : '';
   return [
@@ -177,9 +187,24 @@ function lease({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
             word(left, edge, 100, type),
           ],
     },
-    ...(holder === 0 || holder === 1
-      ? [{ ...tie, key: `tie ${holder}`, look: 'line kept', layer: 'lease' }]
-      : []),
+    ...view.copies.slice(0, 2).flatMap(({ isCutOff }, i): Mark[] => {
+      const way = { ...tie(i), key: `tie ${i}`, layer: 'lease' };
+      if (!isCutOff) return i === holder ? [{ ...way, look: 'line kept' }] : [];
+      return [
+        { ...way, look: 'line vacant denied' },
+        {
+          x: way.x + way.width / 2 - type,
+          y: way.y + way.height / 2 - type,
+          width: 2 * type,
+          height: 2 * type,
+          key: `cut ${i}`,
+          look: 'plain',
+          layer: 'lease',
+          is: { entity: `cut-${i}`, label: say.cut[1] },
+          words: [word('✕', type, type, type * 1.4, 'middle strong no')],
+        },
+      ];
+    }),
     { ...bar, key: 'whole', look: 'edited', layer: 'countdown' },
     { ...bar, width: bar.width * share, key: 'left', look: 'barrier', layer: 'countdown' },
   ];

@@ -55,21 +55,11 @@ interface Setting extends SheetInput {
 }
 
 function layout(input: SheetInput): Mark[] {
-  const { instant, isNarrow, show, lang } = input;
+  const { instant, isNarrow, lang } = input;
   const view = instant.objects.get('queue');
   if (view?.kind !== 'queue') return [];
   const setting = { ...input, view, say: texts[lang], at: isNarrow ? NARROW : WIDE };
-  // What is shown stands in the middle.
-  const right = isNarrow ? 0 : (show.has('server') ? 0 : 124) - (show.has('changes') ? 0 : 118);
-  const left = isNarrow && !show.has('changes') ? 66 : 0;
-  const down = show.has('ladder') ? 0 : isNarrow ? 44 : 70;
-  return [stations, changes, ladder, keys]
-    .flatMap((part) => part(setting))
-    .map((mark) => ({
-      ...mark,
-      x: mark.x + right - (mark.layer === 'ladder' ? 0 : left),
-      y: mark.y + down,
-    }));
+  return [stations, changes, ladder, keys].flatMap((part) => part(setting));
 }
 
 function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
@@ -135,13 +125,25 @@ function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
               look: 'middle quiet',
             }),
           ];
+  const short =
+    sees !== null && sees.wants > sees.has && show.has('counts')
+      ? [
+          word(
+            say.short(sees.wants - sees.has),
+            worker.width - type * 0.8,
+            type * 1.15,
+            type,
+            'right strong own',
+          ),
+        ]
+      : [];
   const counts = isNarrow
-    ? { x: worker.x + 76, y: worker.y + 14, width: 144, height: 56 }
+    ? { x: worker.x + 76, y: worker.y + 26, width: 144, height: 52 }
     : { x: worker.x + 20, y: worker.y + 140, width: 240, height: 100 };
   return [
     station('changes', 'plain'),
     station('queue', 'leaf', inQueue),
-    station('worker', 'leaf', lane.working.length === 0 ? [amid(worker, say.free)] : []),
+    station('worker', 'leaf', lane.working.length === 0 ? [amid(worker, say.free)] : short),
     station(
       'server',
       isServed ? 'leaf' : 'vacant denied',
@@ -163,7 +165,13 @@ function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
             words: (['wants', 'has'] as const).flatMap((name, i) => {
               const x = counts.width * (0.25 + i / 2);
               return [
-                word(String(sees[name]), x, counts.height * 0.32, type * 2.2, 'middle strong'),
+                word(
+                  String(sees[name]),
+                  x,
+                  counts.height * 0.32,
+                  isNarrow ? 24 : 44,
+                  'middle strong',
+                ),
                 word(say[name], x, counts.height * 0.8, type, 'middle quiet'),
               ];
             }),
@@ -185,7 +193,7 @@ function changes({ view, say, at: { changes: room, type } }: Setting): Mark[] {
     span: [i * 0.16, 0.3 + i * 0.16],
     is: { entity: `change-${id}`, label: say.brought(name, key) },
     words: fitted(
-      (name === shortKey(key) ? [name, `…${name.slice(-4)}`] : [say.pod]).map((one) =>
+      (name === shortKey(key) ? [name, `…${name.slice(-4)}`] : [say.pod]).flatMap((one) =>
         replicas === null ? `${one} ${say.fate(isDeleted)}` : say.scaled(one, replicas),
       ),
       [type, type - 2],
@@ -237,6 +245,13 @@ function keys(setting: Setting): Mark[] {
       y: chip.height / 2,
       look: 'middle mono strong',
     });
+  function tally(key: string, place: number) {
+    const count = view.changes.filter((one) => one.key === key).length;
+    if (count < 2 || (isNarrow && place > 0)) return [];
+    return (isNarrow ? [say.added(count).join(' ')] : say.added(count)).map((text, i) =>
+      word(text, chip.width / 2, chip.height + type * (1 + 1.25 * i), type, 'middle own'),
+    );
+  }
   return [
     ...waiting.slice(0, WAITING).map((one, i) => ({
       ...chip,
@@ -246,17 +261,12 @@ function keys(setting: Setting): Mark[] {
       look: 'edited kept',
       layer: 'keys',
       is: { entity: `waiting-${i}`, label: say.waits(one) },
-      words: [
-        ...named(one.key),
-        ...(one.adds > 1
-          ? [word(say.added(one.adds), chip.width / 2, chip.height + type, type, 'middle own')]
-          : []),
-      ],
+      words: [...named(one.key), ...tally(one.key, i)],
     })),
     ...working.slice(0, 1).map(({ key, asks }) => ({
       ...chip,
       x: worker.x + (isNarrow ? 11 : (worker.width - chip.width) / 2),
-      y: worker.y + (isNarrow ? 36 : setting.show.has('counts') ? 68 : 104),
+      y: worker.y + (isNarrow ? 36 : 68),
       key: `${key} ${syncs}`,
       look: 'working',
       layer: 'worker',

@@ -55,6 +55,10 @@ const en = {
     ] as Named,
     paused: ['frozen', 'It does nothing, and does not notice that time passes.'] as Named,
   },
+  cut: [
+    'cut off',
+    'It reaches no API server, so it can neither renew the lease nor take it.',
+  ] as Named,
   givesUp: (seconds: number) => `gives up in ${seconds} s`,
   unrenewed: (seconds: number) => `no renewal for ${seconds} s`,
   lease: 'Lease',
@@ -77,7 +81,7 @@ const en = {
   round: 'everything',
   waits: ({ key, adds, isHeld }: Key) =>
     `${key} waits ${isHeld ? 'until the worker that has it is done' : 'for a free worker'}.${adds > 1 ? ` It was added ${adds} times, and stands here once.` : ''}`,
-  added: (adds: number) => `added ${adds} times`,
+  added: (changes: number) => [`${changes} changes,`, '1 entry'],
   works: (key: string, asks: string) =>
     `A worker has ${key}, and no other gets it meanwhile.${asks && ` It awaits the answer to ${asks}`}`,
   failed: ({ key, failures, error }: Key) =>
@@ -92,8 +96,10 @@ const en = {
   free: 'free',
   wants: 'wanted',
   has: 'there',
+  short: (pods: number) => `${pods} missing`,
   sees: 'What the worker read when it took the name. Later changes are for its next look.',
-  scaled: (name: string, replicas: number) => `${name} wants ${replicas}`,
+  scaled: (name: string, replicas: number) =>
+    [' wants', ':'].map((verb) => `${name}${verb} ${replicas} ${replicas === 1 ? 'pod' : 'pods'}`),
   pod: 'a pod',
   fate: (isDeleted: boolean): string => (isDeleted ? 'deleted' : 'changed'),
   brought: (name: string, key: string) => `A change of ${name} has added the key ${key}.`,
@@ -133,10 +139,11 @@ const ko: typeof en = {
     stopped: ['정지', '프로세스가 끝나서 컨트롤러와 큐, 캐시도 모두 사라졌어요.'],
     paused: ['얼어 있음', '아무 일도 하지 않고 시간이 가는 것도 몰라요.'],
   },
-  givesUp: (seconds) => `${seconds}초 뒤 포기`,
-  unrenewed: (seconds) => `${seconds}초째 갱신 없음`,
+  cut: ['연결 끊김', 'API 서버에 닿지 못해서 리스를 갱신할 수도, 가져올 수도 없어요.'],
+  givesUp: (seconds) => `${seconds} s 뒤 포기`,
+  unrenewed: (seconds) => `${seconds} s 동안 갱신 없음`,
   lease: '리스',
-  left: (seconds) => (seconds > 0 ? `${seconds}초 남음` : '끝남'),
+  left: (seconds) => (seconds > 0 ? `${seconds} s 남음` : '끝남'),
   leased: (holder, duration) =>
     `API 서버에 있는 오브젝트예요. 보유자: ${holder || '없음'}. 갱신하면 ${duration} 동안 유효해요. 다른 쪽은 갱신을 본 때부터 세요.`,
   copy: (number) => `사본 ${number}`,
@@ -155,7 +162,7 @@ const ko: typeof en = {
   round: '전체',
   waits: ({ key, adds, isHeld }) =>
     `${key} 키는 ${isHeld ? '같은 키를 쥔 워커가 끝나기를' : '빈 워커를'} 기다려요.${adds > 1 ? ` ${adds}번 넣었지만 한 번만 있어요.` : ''}`,
-  added: (adds) => `${adds}번 넣음`,
+  added: (changes) => [`변화 ${changes}번,`, '항목 1개'],
   works: (key, asks) =>
     `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${asks && ` 응답을 기다리는 요청: ${asks}`}`,
   failed: ({ key, failures, error }) =>
@@ -168,8 +175,9 @@ const ko: typeof en = {
   free: '쉬는 중',
   wants: '원하는 수',
   has: '있는 수',
+  short: (pods) => `${pods}개 모자람`,
   sees: '워커가 이름을 꺼낼 때 읽은 값이에요. 그 뒤의 변화는 다음에 봐요.',
-  scaled: (name, replicas) => `${name} ${replicas}개 원함`,
+  scaled: (name, replicas) => [`${name} 파드 ${replicas}개 원함`, `${name} 파드 ${replicas}개`],
   pod: '파드',
   fate: (isDeleted) => (isDeleted ? '삭제' : '바뀜'),
   brought: (name, key) => `${name}의 변화가 ${key} 키를 넣었어요.`,
@@ -197,7 +205,12 @@ export const shortName = (controller: string) => controller.replace(/-controller
 const OVERDUE = 5_000_000;
 
 /** A copy's role, or its own count once a renewal is overdue. */
-export function standing({ role, seenAt, givesUpAt }: Copy, now: number, say: Words): string {
+export function standing(
+  { role, seenAt, givesUpAt, isCutOff }: Copy,
+  now: number,
+  say: Words,
+): string {
+  if (isCutOff && role === 'standsBy') return say.cut[0];
   const silence = now - (seenAt ?? now);
   if (silence < OVERDUE || role === 'stopped' || role === 'paused') return say.roles[role][0];
   return role === 'leads'
