@@ -116,10 +116,10 @@ lesson:
     show: [process, second, lease, countdown, pods, turns]
     facts: { gap: { between: [killed, elected] } }
     clauses:
-      - en: The other copy waits out the lease, checking only every few seconds.
+      - en: The other waits out the lease, checking every few seconds.
         ko: 다른 쪽은 리스가 끝났는지 몇 초에 한 번씩만 확인해요.
         when: { moment: elected, plus: -100ms }
-      - en: So it takes over after {gap}, and creates the pod.
+      - en: So it takes over after {gap}.
         ko: "그래서 {gap} 뒤에야 이어받아 파드를 만들어요."
         when: { moment: made }
     noteRef: C4

@@ -78,9 +78,9 @@ lesson:
     stop: 16600ms
     show: [changes, queue, keys, worker]
     clauses:
-      - en: "ReplicaSet `web` changes while a worker is on another, `blog`."
+      - en: "ReplicaSet `web` changes while a worker is on `blog`."
         ko: "워커가 레플리카셋 `blog`를 보는 사이 `web`도 바뀌어요."
-      - en: "Only its key, the name, enters the controller’s work queue."
+      - en: "Only its key, the name, enters the work queue."
         ko: "작업 큐에는 키, 곧 이름만 들어가요."
         when: 16600ms
     noteRef: C6

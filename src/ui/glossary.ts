@@ -300,6 +300,12 @@ export const TERMS: readonly Term[] = [
     topic: 'controllers',
   },
   {
+    name: { en: 'leader election', ko: '리더 선출' },
+    does: { en: 'lets only the copy with the lease work.', ko: '리스를 쥔 사본만 일하게 해요.' },
+    lesson: 'one-binary',
+    topic: 'controllers',
+  },
+  {
     name: { en: 'lease', ko: '리스' },
     does: { en: 'runs out unless somebody renews it.', ko: '갱신하지 않으면 끝나요.' },
     lesson: 'one-binary',
