@@ -17,6 +17,7 @@ test('a reconcile case fails when a controller does something else', () => {
     { ...then, events: [{ ...then.events[0], reason: 'SuccessfulCreate' }] },
     { ...then, objects: [{ ref: 'Pod default/web-a', has: { status: { phase: 'Pending' } } }] },
     { ...then, order: ['remove Pod web-a'] },
+    { ...then, syncError: true },
     { ...then, absent: ['ReplicaSet default/web'] },
   ];
   const expected = Object.keys(surplus).find((name) => surplus[name] === then) ?? '';
@@ -32,4 +33,31 @@ test('an invariant of the recorded runs fails when another order is expected', (
   const rollout = document.invariants.find(({ id }: { id: string }) => id === 'rollout-4-25-25');
   const sequence = [...rollout.sequence].reverse();
   expect(controllersDriver(document)?.({ ...rollout, sequence }, document)).not.toBeNull();
+});
+
+const pod = (name: string, restartCount: number) => ({
+  metadata: { name },
+  spec: { initContainers: [{ name: 'side', restartPolicy: 'Always' }] },
+  status: { phase: 'Running', initContainerStatuses: [{ name: 'side', restartCount }] },
+});
+const pods = [pod('a', 0), pod('b', 1), pod('c', 2)];
+const names = (...all: string[]) => ({ names: all, ordered: false });
+const hot = { ...file('hpa').cases[0].in, inCpuInitializationPeriod: [true, false, false] };
+
+test.each([
+  ['sortActivePods', { pods }, ['c', 'b', 'a'], ['a', 'b', 'c']],
+  ['podsToDelete', { pods, count: 2 }, names('b', 'c'), names('a', 'c')],
+  [
+    'tokenBucketDelays',
+    { qps: 10, burst: 100, count: 110 },
+    { 100: '0s', 101: '100ms', 110: '1s' },
+    { 101: '0s' },
+  ],
+  ['claimName', { template: 'data', set: 'db', ordinal: 2 }, 'data-db-2', 'db-data-2'],
+  ['desiredReplicas', hot, { desired: 4 }, { desired: 5 }],
+])('%s does what the README of the vectors says and no case shows', (fn, given, right, wrong) => {
+  const play = (out: unknown) =>
+    controllersDriver({})?.({ kind: 'function', fn, in: given, out }, {});
+  expect(play(right)).toBeNull();
+  expect(play(wrong)).not.toBeNull();
 });

@@ -51,10 +51,10 @@ function evening(spec: object, kubeVersion = '1.34.9'): KubeCluster {
   return cluster;
 }
 
-const minutesOf = (cluster: KubeCluster) =>
+const minutesOf = (cluster: KubeCluster, unit = 60) =>
   cluster
     .stored('/registry/jobs/')
-    .map(({ metadata }) => zoned(Number(metadata.name.slice(5)) * 60).slice(11, 16));
+    .map(({ metadata }) => zoned(Number(metadata.name.slice(5)) * unit).slice(11, 16));
 const warningsOf = (cluster: KubeCluster) =>
   cluster
     .stored<KubeEvent>('/registry/events/default/tick.')
@@ -69,15 +69,18 @@ test.each([
   'a night without a control plane (B1-09, kubernetes#42649): %s %j',
   (release, spec, jobs, warnings) => {
     const cluster = evening(spec, release);
+    // 1.20 looks every 10 s, and names a Job by its second.
+    cluster.until(11);
+    const unit = release === '1.20.2' ? 1 : 60;
     const needed = ['e1', 'apiserver', 'controller-manager'];
     for (const target of [...needed, 'scheduler'])
       cluster.act({ do: 'crash', target, signal: 'KILL' });
     const before = cluster.events.length;
-    cluster.for(14 * 3_600 + 50);
+    cluster.for(14 * 3_600 + 45);
     expect(cluster.events.length - before).toBeLessThan(200);
     for (const target of needed) cluster.act({ do: 'restart', target });
     cluster.for(10);
-    expect([minutesOf(cluster), warningsOf(cluster)]).toEqual([jobs, warnings]);
+    expect([minutesOf(cluster, unit), warningsOf(cluster)]).toEqual([jobs, warnings]);
   },
 );
 

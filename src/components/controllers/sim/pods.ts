@@ -216,3 +216,15 @@ export function deletionSeen(expectations: Expectations, key: string, pod: strin
   const going = expected.going.filter((one) => one !== pod);
   return lower(expectations.with(key, { ...expected, going }), key, { del: 1 });
 }
+
+type Statuses = Pod['status']['containerStatuses'];
+
+export function restartsOf(statuses: Statuses = []): number {
+  return Math.max(0, ...statuses.map(({ restartCount }) => restartCount));
+}
+
+export function sidecarsOf({ spec, status }: Pod): Statuses {
+  const isSidecar = (name: string) =>
+    spec.initContainers?.find((one) => one.name === name)?.restartPolicy === 'Always';
+  return status.initContainerStatuses?.filter(({ name }) => isSidecar(name));
+}

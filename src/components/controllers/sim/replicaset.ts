@@ -35,6 +35,8 @@ import {
   isSatisfied,
   lower,
   readySince,
+  restartsOf,
+  sidecarsOf,
   slowStart,
   untilAvailable,
 } from './pods';
@@ -314,18 +316,6 @@ export function compareForDeletion(
 function createdAt({ pod }: RankedPod, { epoch }: Clock): Micros | null {
   const { creationTimestamp = '' } = pod.metadata;
   return creationTimestamp === '' ? null : sinceStart(epoch, creationTimestamp);
-}
-
-type Statuses = Pod['status']['containerStatuses'];
-
-function restartsOf(statuses: Statuses = []): number {
-  return Math.max(0, ...statuses.map(({ restartCount }) => restartCount));
-}
-
-function sidecarsOf({ spec, status }: Pod): Statuses {
-  const isSidecar = (name: string) =>
-    spec.initContainers?.find((one) => one.name === name)?.restartPolicy === 'Always';
-  return status.initContainerStatuses?.filter(({ name }) => isSidecar(name));
 }
 
 type SetStatus = ReplicaSet['status'];

@@ -97,6 +97,8 @@ import { desiredReplicas, type Measured } from './autoscaler';
 
 /** Each function has some of these fields, of the types that the README lists. */
 type Field =
+  | 'qps'
+  | 'burst'
   | 'podName'
   | 'ordinal'
   | 'pod'
@@ -170,16 +172,21 @@ type Field =
 type In = Readonly<Record<Field, never>>;
 
 const SECOND = 1_000_000;
-const UNITS: Readonly<Record<string, number>> = { ms: 1_000, s: SECOND };
+const UNITS: Readonly<Record<string, number>> = {
+  ms: 1_000,
+  s: SECOND,
+  m: 60 * SECOND,
+  h: 3_600 * SECOND,
+};
 
 function micros(text: string): number {
-  const [, number, unit = ''] = /^([\d.]+)(ms|s)$/.exec(text) ?? [];
+  const [, number, unit = ''] = /^([\d.]+)(ms|[smh])$/.exec(text) ?? [];
   return Number(number) * (UNITS[unit] ?? Number.NaN);
 }
 
 /** `5ms`, `1.28s`, `1000s`. */
 function written(time: number): string {
-  return time < SECOND ? `${time / 1_000}ms` : `${time / SECOND}s`;
+  return time > 0 && time < SECOND ? `${time / 1_000}ms` : `${time / SECOND}s`;
 }
 
 function clockAt(time: string | null): Clock {
@@ -308,6 +315,17 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
         for (let i = 0; i < Number(times); i += 1) queue = limit(queue, key, 0)[0];
       return null;
     });
+  },
+  // No case at hand shows its shape either: the number beside the rate is N, and the delays go by n, from 1.
+  tokenBucketDelays: ({ qps, burst, ...rest }) => {
+    const length = Math.max(...Object.values<number>(rest).flat());
+    let queue = workQueue(limiterOf({ type: 'bucket', qps, burst } as In));
+    const delays = Array.from({ length }, (_, i) => {
+      const [next, wait] = limit(queue, `${i}`, 0);
+      queue = next;
+      return [i + 1, written(wait)];
+    });
+    return Object.fromEntries(delays);
   },
   queue: ({ ops }) => {
     let queue = workQueue();
@@ -527,6 +545,7 @@ function withUid(pod: Pod): Pod {
 
 function limiterOf(given: In): Limiter {
   const fields = Object.entries(given as Record<string, unknown>).map(([name, value]) => {
+    if (name === 'qps') return ['every', SECOND / Number(value)];
     if (name === 'of') return [name, (value as In[]).map(limiterOf)];
     return [name, typeof value === 'string' && name !== 'type' ? micros(value) : value];
   });

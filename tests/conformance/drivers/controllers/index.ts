@@ -31,7 +31,9 @@ const casesDriver: Driver = Object.assign(
     const { kind, fn = '', in: given, out } = testCase as unknown as ControllerCase;
     const { baseline } = file as { readonly baseline: string };
     if (kind === 'reconcile') return reconcile(testCase as unknown as ReconcileCase, baseline);
-    return differ(fn, out, alike(out, ALL[fn]?.(given as never)));
+    const answer = ALL[fn]?.(given as never);
+    if (isRecord(out) && out.ordered === false) return differ(fn, namesIn(out), namesIn(answer));
+    return differ(fn, out, alike(out, answer));
   },
   {
     lacks: (testCase: Record<string, unknown>) => {
@@ -41,6 +43,10 @@ const casesDriver: Driver = Object.assign(
     },
   },
 );
+
+function namesIn(answer: unknown): string[] {
+  return (answer as { readonly names: readonly string[] }).names.toSorted();
+}
 
 /** Of an object only the expected fields count. */
 function alike(expected: unknown, actual: unknown): unknown {

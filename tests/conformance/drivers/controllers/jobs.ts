@@ -10,7 +10,7 @@ import { tallyOf } from '../../../../src/components/controllers/sim/job/tally';
 import { timeToLive } from '../../../../src/components/controllers/sim/ttlafterfinished';
 import type { BatchJob, CronJob } from '../../../../src/kube/jobs';
 import { parseTime, timestamp } from '../../../../src/kube/time';
-import type { Pod } from '../../../../src/kube/types';
+import type { KubeEvent, Pod } from '../../../../src/kube/types';
 import { batchJob, KubeCluster } from '../../../support/kubeCluster';
 import { writeStored } from '../../../support/playPods';
 import recording from '../../vectors/controllers/recorded-traces-134.json';
@@ -101,6 +101,19 @@ export const JOB_FUNCTIONS = {
       job.indexesOf(`${succeeded},${failed}`, podsOf(active), completions),
     );
   },
+  // Upstream takes a pod without a time of creation for the newest.
+  sortActivePods: ({ pods }: { pods: Pod[] }) =>
+    pods
+      .map((pod) => {
+        const creationTimestamp = pod.metadata.creationTimestamp || '2200-01-01T00:00:00Z';
+        return {
+          ...pod,
+          metadata: { ...pod.metadata, creationTimestamp },
+          status: { ...pod.status },
+        };
+      })
+      .sort(job.byProgress)
+      .map(({ metadata }) => metadata.name),
   podGenerateName: (given: { job: string; index: number }) =>
     job.namePrefix(given.job, given.index),
   ttlSecondsLeft: (given: {
@@ -120,11 +133,12 @@ export const JOB_FUNCTIONS = {
   },
 };
 
-/** As in the recording: it begins at 0.9 s, 0.6 s into a second of the clock, and a script ends each pod after 0.4 s. */
-function replay(name: string, phase: string, spec: object) {
+/** As in the recording of 1.34: it begins 0.6 s into a second of the clock, and a script ends each pod after 0.4 s. */
+function replay(name: string, phase: string, spec: object, kubeVersion = '1.34.9', begins = 0.9) {
   const start = '2026-12-17T18:07:33Z';
   const cluster = new KubeCluster({
     cluster: { etcd: { members: 1 }, nodes: 0, clients: [{ name: 'c1' }] },
+    kubeVersion,
     start,
     ready: 4.6,
   });
@@ -134,7 +148,7 @@ function replay(name: string, phase: string, spec: object) {
     cluster.events.at(-1)?.notes.find(({ reason }) => /^job(PodsMissing|Ended)$/.test(reason));
   for (;;) {
     cluster.untilTrue(() => heard() !== undefined);
-    times.push(cluster.now - 4.6 + 0.9);
+    times.push(cluster.now - 4.6 + begins);
     if (heard()?.reason === 'jobEnded') break;
     cluster.for(0.4);
     const terminated = {
@@ -145,24 +159,75 @@ function replay(name: string, phase: string, spec: object) {
     for (const pod of cluster.stored<Pod>('/registry/pods/'))
       if (pod.status.phase === 'Pending') writeStored(cluster, [{ ...pod, status } as never]);
   }
+  return { times, status: cluster.stored<BatchJob>('/registry/jobs/')[0]?.status };
+}
+
+function unlikeStatus(name: string, status: unknown) {
   const real = recording.runs[0]?.jobs?.find((one) => one.name === name)?.status;
+  return differ('its status, to the second', real, status);
+}
+
+function unlikeTimes(invariant: object, times: readonly number[], within: number) {
+  const { at, failedAt } = invariant as Record<'at' | 'failedAt', number[]>;
+  const real = [...at, ...failedAt];
+  const near = times.map((time, i) => (Math.abs(time - Number(real[i])) < within ? real[i] : time));
+  return differ(`creations and end, within ${within} s`, real, near);
+}
+
+/** Events of the recorded CronJob in a run that begins 8 s before `due`, and the seconds after it at which they came. */
+function tick(kubeVersion: string, due: number, ready: number) {
+  const pod = { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] };
+  const spec = { schedule: '* * * * *', jobTemplate: { spec: { template: { spec: pod } } } };
+  const cluster = new KubeCluster({
+    cluster: { nodes: 1, etcd: { members: 1 } },
+    kubeVersion,
+    objects: [{ apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: 'tick' }, spec }],
+    start: timestamp(0, (due - 8) * 1e6),
+    ready,
+  });
+  const events = cluster.stored<KubeEvent>('/registry/events/default/tick.');
   return {
-    times,
-    failure: differ(
-      'its status, to the second',
-      real,
-      cluster.stored<BatchJob>('/registry/jobs/')[0]?.status,
-    ),
+    said: events.map(({ reason, message }) => `${reason}: ${message}`),
+    after: events.map(({ metadata }) => secondsOf(metadata.creationTimestamp) - due),
   };
 }
 
 export const JOB_INVARIANTS = {
   'job-backoff': (invariant: object) => {
-    const { at, failedAt } = invariant as Record<'at' | 'failedAt', number[]>;
-    const real = [...at, ...failedAt];
-    const { times, failure } = replay('flaky', 'Failed', { backoffLimit: 3 });
-    const near = times.map((time, i) => (Math.abs(time - Number(real[i])) < 0.2 ? real[i] : time));
-    return differ('creations and end, within 0.2 s', real, near) ?? failure;
+    const { times, status } = replay('flaky', 'Failed', { backoffLimit: 3 });
+    return unlikeTimes(invariant, times, 0.2) ?? unlikeStatus('flaky', status);
   },
-  'job-complete': () => replay('ok', 'Succeeded', { completions: 3, parallelism: 2 }).failure,
+  'job-complete': () =>
+    unlikeStatus('ok', replay('ok', 'Succeeded', { completions: 3, parallelism: 2 }).status),
+  cronjob: () => {
+    const { said, after } = tick('1.34.9', 29_958_848 * 60, 18);
+    const real = [
+      'SuccessfulCreate: Created job tick-29958848',
+      'SawCompletedJob: Saw completed job: tick-29958848, condition: Complete',
+    ];
+    return differ('all events, and the second of the first', [real, 0], [said, after[0]]);
+  },
+};
+
+export const EARLIER_JOB_INVARIANTS = {
+  'job-backoff-1.20': (invariant: object) => {
+    const { failedPods } = invariant as { failedPods: number };
+    const { times, status } = replay('flaky', 'Failed', { backoffLimit: 3 }, '1.20.2', 1.1);
+    const end = [status?.failed, status?.conditions?.map(({ type }) => type)];
+    // The recording says of itself that less than a second means nothing.
+    return unlikeTimes(invariant, times, 1) ?? differ('its end', [failedPods, ['Failed']], end);
+  },
+  cronjob: () => {
+    const { said, after } = tick('1.20.2', 1_795_336_140, 22);
+    const [first = Number.NaN, second = Number.NaN] = after;
+    const real = [
+      'SuccessfulCreate: Created job tick-1795336140',
+      'SawCompletedJob: Saw completed job: tick-1795336140, status: Complete',
+    ];
+    return differ(
+      'all events, the first within a round, and the seconds between them',
+      [real, true, 10],
+      [said, first >= 0 && first <= 10, second - first],
+    );
+  },
 };

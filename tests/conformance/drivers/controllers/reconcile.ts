@@ -37,6 +37,7 @@ interface Expected {
   readonly deletes?: readonly string[] | Counted;
   readonly events?: readonly ExpectedEvent[];
   readonly activeCount?: number;
+  readonly syncError?: boolean;
   readonly warnings?: number;
   readonly zoneStates?: Readonly<Record<string, string>>;
   readonly evictionsAllowed?: boolean;
@@ -180,6 +181,7 @@ const JUDGES: Readonly<Record<keyof Expected, Judge>> = {
       count,
       room.objects<KubeEvent>('Event').filter(({ type }) => type === 'Warning').length,
     ),
+  syncError: (room, expected: boolean) => differ('a sync fails', expected, room.hasFailed),
   zoneStates: (room, expected: object) => {
     const { zones } = room.memory as Memory;
     const states = Object.fromEntries(

@@ -1,5 +1,4 @@
 import type { PersistentVolumeClaim } from '../../../../src/kube/storage';
-import { timestamp } from '../../../../src/kube/time';
 import type {
   Deployment,
   KubeEvent,
@@ -8,10 +7,9 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../../src/kube/types';
-import { KubeCluster } from '../../../support/kubeCluster';
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
-import { JOB_INVARIANTS } from './jobs';
+import { EARLIER_JOB_INVARIANTS, JOB_INVARIANTS } from './jobs';
 import { CONTROLLERS } from './reconcile';
 import { Room } from './room';
 
@@ -131,29 +129,6 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
     });
     return differ('objects before and after 5 s and 10 s', [3, 2, 2, 0], left);
   },
-  cronjob: () => {
-    const pod = { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] };
-    const spec = { schedule: '* * * * *', jobTemplate: { spec: { template: { spec: pod } } } };
-    const cluster = new KubeCluster({
-      cluster: { nodes: 1, etcd: { members: 1 } },
-      objects: [{ apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: 'tick' }, spec }],
-      start: timestamp(0, (29_958_848 * 60 - 8) * 1e6),
-      ready: 18,
-    });
-    const events = cluster.stored<KubeEvent>('/registry/events/default/tick.');
-    return differ(
-      'the second of the first event, and all events',
-      [
-        '00Z',
-        'SuccessfulCreate: Created job tick-29958848',
-        'SawCompletedJob: Saw completed job: tick-29958848, condition: Complete',
-      ],
-      [
-        events[0]?.metadata.creationTimestamp.slice(-3),
-        ...events.map(({ reason, message }) => `${reason}: ${message}`),
-      ],
-    );
-  },
   'node-silent': () => {
     const seen = silentAfter([49.5, 1, 9, 1, 20]);
     const expected = [
@@ -228,6 +203,7 @@ function database(): Room {
 
 /** The same runs of 1.20. */
 const EARLIER: typeof INVARIANTS = {
+  ...EARLIER_JOB_INVARIANTS,
   'rollout-4-25-25': ({ sequence }) => {
     earlier ??= play('1.20');
     const said = earlier.afterSecond.map((message) =>
@@ -310,8 +286,10 @@ const driverOf = (known: typeof INVARIANTS): Driver =>
       return known[invariant.id]?.(invariant) ?? null;
     },
     {
-      lacks: ({ id, name }: Record<string, unknown>) =>
-        typeof id === 'string' && id in known ? '' : String(id ?? `a look at the run ${name}`),
+      lacks: ({ id }: Record<string, unknown>) =>
+        typeof id === 'string' && id in known
+          ? ''
+          : String(id ?? 'an expectation: a raw run is tested by the invariants'),
     },
   );
 

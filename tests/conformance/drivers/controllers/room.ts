@@ -126,6 +126,16 @@ export class Room {
     this.alter((name, one) => (name === this.controllers[0] ? { ...one, memory } : one));
   }
 
+  /** Whether a sync of the case's controller has ended with an error. */
+  get hasFailed(): boolean {
+    return this.cluster.events
+      .flatMap(({ notes }) => notes)
+      .some(
+        ({ reason, data }) =>
+          reason === 'synced' && data.controller === this.controllers[0] && 'error' in data,
+      );
+  }
+
   private isFilled(): boolean {
     const caches = Object.values(this.manager.connection.informers);
     return caches.length > 0 && caches.every(({ hasSynced }) => hasSynced);

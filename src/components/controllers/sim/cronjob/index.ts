@@ -29,12 +29,12 @@ export const cronJobController = controller<null>({
       const { schedule, timeZone } = (before ?? object).spec;
       const isSame = schedule === object.spec.schedule && timeZone === object.spec.timeZone;
       const next = isSame ? '' : calendarOf(object.spec);
-      desk.queue(keyOf(object), typeof next === 'string' ? 0 : untilNext(desk, object, next));
+      lookAt(desk, keyOf(object), typeof next === 'string' ? 0 : untilNext(desk, object, next));
     },
     jobs: ({ object, before }: Change, desk) => {
       for (const one of [before, object]) {
         const cron = one && resolved(desk.caches, 'cronjobs', 'CronJob', one);
-        if (cron !== null) desk.queue(keyOf(cron));
+        if (cron !== null) lookAt(desk, keyOf(cron), 0);
       }
     },
   },
@@ -53,6 +53,13 @@ interface Books {
 /** nextScheduleDelta, against clocks that differ a little. */
 const MARGIN = 100_000;
 const MISSED_MOST = 100;
+const POLL = 10_000_000;
+
+/** Before 1.21 it watched nothing and looked at everything every 10 s (syncAll): whatever happens waits for that. */
+function lookAt(desk: Desk<null>, key: string, after: Micros): void {
+  const { release, now } = desk;
+  desk.queue(key, isSince(release, 21) ? after : Math.ceil((now + after) / POLL) * POLL - now);
+}
 
 function* sync(job: SyncContext<null>): Sync {
   const cron = known(job.caches, 'cronjobs', job.key);
@@ -179,7 +186,7 @@ function* keepSchedule(books: Books): Sync<string> {
     );
   // What is past its deadline is not even counted, so upstream's warning MissSchedule never comes.
   const { latest, missed } = unmet(cron, next, now, startingDeadlineSeconds);
-  job.queue(job.key, untilNext(job, cron, next));
+  lookAt(job, job.key, untilNext(job, cron, next));
   if (latest === null) return '';
   if (missed > MISSED_MOST) {
     const advice = 'Set or decrease .spec.startingDeadlineSeconds or check clock skew';
@@ -200,9 +207,9 @@ function untilNext({ epoch, now }: Desk<null>, cron: CronJob, next: Next): Micro
   return due === Infinity ? 0 : due * 1e6 - epoch - now + MARGIN;
 }
 
-/** The name is the lock: nobody can start the same minute twice. */
-export function jobNameOf(cron: string, due: number): string {
-  return `${cron}-${Math.floor(due / 60)}`;
+/** The name is the lock: nobody can start the same minute twice. Before 1.21 it counted seconds. */
+export function jobNameOf(cron: string, due: number, unit = 60): string {
+  return `${cron}-${Math.floor(due / unit)}`;
 }
 
 function* start(books: Books, due: number, missed: number): Sync<string> {
@@ -210,7 +217,7 @@ function* start(books: Books, due: number, missed: number): Sync<string> {
   const { active = [] } = books.status;
   const { concurrencyPolicy } = cron.spec;
   const { namespace = '' } = cron.metadata;
-  const name = jobNameOf(cron.metadata.name, due);
+  const name = jobNameOf(cron.metadata.name, due, isSince(job.release, 21) ? 60 : 1);
   if (active.some((one) => one.name === name)) return '';
   if (concurrencyPolicy === 'Forbid' && active.length > 0) {
     job.report(

@@ -79,6 +79,8 @@ export const jobController = controller<Memory>({
 
 /** News of pods and of the status is collected for so long (SyncJobBatchPeriod). */
 const BATCH = SECOND;
+/** It came with JobReadyPods. */
+const batchOf = ({ release }: Desk<Memory>) => (isSince(release, 24) ? BATCH : 0);
 /** Pods in one sync (MaxPodCreateDeletePerSync, MaxUncountedPods). */
 const MOST = 500;
 /** Before the key of a pod that has the finalizer, and no Job to take it off. */
@@ -119,7 +121,7 @@ function hearJob({ type, object, before }: Change<BatchJob>, desk: Desk<Memory>)
   const isGone = type === 'deleted' || uid !== object.metadata.uid;
   desk.queue(
     key,
-    !isGone && before?.metadata.generation === object.metadata.generation ? BATCH : 0,
+    !isGone && before?.metadata.generation === object.metadata.generation ? batchOf(desk) : 0,
   );
   if (isGone) forget(desk, key);
   if (isGone || endOf(object) !== null)
@@ -136,13 +138,13 @@ function hearPod(change: Change<Pod>, desk: Desk<Memory>): void {
   // A Job that is not known may only be late: its pods are left alone until they are deleted.
   if ((isFree || isGoing) && isOrphan(desk, pod)) desk.queue(ORPHAN + keyOf(pod));
   if (isFree && !isGoing) offer(change, desk);
-  if (former !== null && former !== owner) desk.queue(keyOf(former), BATCH);
+  if (former !== null && former !== owner) desk.queue(keyOf(former), batchOf(desk));
   if (owner === null || endOf(owner) !== null) return;
   const key = keyOf(owner);
   if (isGoing || before === null)
     expecting(desk, (all) => lower(all, key, { [isGoing ? 'del' : 'add']: 1 }));
   if (type === 'deleted' || !isTracked(pod)) trustCache(desk, key, pod);
-  desk.queue(key, BATCH);
+  desk.queue(key, batchOf(desk));
 }
 
 /** Nobody controls it: perhaps a Job wants it now. */
@@ -150,7 +152,7 @@ function offer({ object: { metadata }, before }: Change<Pod>, desk: Desk<Memory>
   if (before && !controllerOf(before) && isSameJson(before.metadata.labels, metadata.labels))
     return;
   for (const one of knownIn(desk.caches, 'jobs', metadata.namespace))
-    if (selects(one.spec.selector, metadata.labels)) desk.queue(keyOf(one), BATCH);
+    if (selects(one.spec.selector, metadata.labels)) desk.queue(keyOf(one), batchOf(desk));
 }
 
 function isOrphan({ caches }: Desk<Memory>, pod: Pod): boolean {
@@ -188,11 +190,21 @@ function* sync(work: Work): Sync {
   const tally = tallyOf(owner, yield* podsOf(work, owner), memory.notes.get(key) ?? NO_NOTES);
   const timeLeft = untilDeadline(owner, work.epoch + work.now);
   const end = fateOf(tally, timeLeft);
+  const unseenFor = end?.reason === 'BackoffLimitExceeded' ? untilNoticed(work, tally) : 0;
+  if (unseenFor > 0 && (timeLeft ?? Infinity) > 0)
+    return work.queue(key, Math.min(unseenFor, timeLeft ?? Infinity));
   if (end === null && timeLeft !== null) work.queue(key, timeLeft);
   const { error } = yield* end === null
     ? goOn(work, tally, seesAll)
     : stop(work, tally, seesAll ? end : null);
   if (error) yield* fail(error);
+}
+
+/** Before 1.26 the back-off held up the news of a failed pod (updatePod), so that of the last one too. */
+function untilNoticed({ release, memory, key, epoch, now }: Work, { streak }: Tally): number {
+  const { failures } = (memory.notes.get(key) ?? NO_NOTES).streak;
+  if (isSince(release, 26) || streak.failures <= failures) return 0;
+  return backOffIn(release, { ...streak, failures: failures + 1 }, epoch + now);
 }
 
 function* podsOf(work: Work, owner: BatchJob): Sync<Pod[]> {

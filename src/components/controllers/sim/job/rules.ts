@@ -4,7 +4,7 @@ import type { BatchJob, FailureRule, JobSpec } from '../../../../kube/jobs';
 import { isSince, type Release } from '../../../../kube/release';
 import { parseTime } from '../../../../kube/time';
 import type { Container, Pod, PodTemplate } from '../../../../kube/types';
-import { isReady, readySince } from '../pods';
+import { isReady, readySince, restartsOf, sidecarsOf } from '../pods';
 
 /** What a pod means to its Job. Instants are microseconds since 1970, as objects tell them. */
 
@@ -113,11 +113,10 @@ export function backOffIn(release: Release, streak: Streak, now: Micros): Micros
 }
 
 /** The best that a pod tells of when it ended (getFinishedTime). */
-export function endedAt({ metadata, spec, status }: Pod): Micros {
-  const { containerStatuses = [], initContainerStatuses = [], conditions = [] } = status;
-  const sidecars = initContainerStatuses.filter(({ name }) =>
-    spec.initContainers?.some((one) => one.name === name && one.restartPolicy === 'Always'),
-  );
+export function endedAt(pod: Pod): Micros {
+  const { metadata, status } = pod;
+  const { containerStatuses = [], conditions = [] } = status;
+  const sidecars = sidecarsOf(pod) ?? [];
   const ends = [...containerStatuses, ...sidecars].map(
     ({ state }) => state?.terminated?.finishedAt,
   );
@@ -144,7 +143,8 @@ function progressOf(pod: Pod): number[] {
     ['Pending', 'Unknown', 'Running'].indexOf(phase),
     Number(isReady(pod)),
     -(readySince(pod, 0) ?? Number.MAX_SAFE_INTEGER),
-    -Math.max(0, ...containerStatuses.map(({ restartCount }) => restartCount)),
+    -restartsOf(containerStatuses),
+    -restartsOf(sidecarsOf(pod)),
     -parseTime(pod.metadata.creationTimestamp),
   ];
 }
