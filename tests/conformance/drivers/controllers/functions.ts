@@ -319,7 +319,7 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
   // No case at hand shows its shape either: the number beside the rate is N, and the delays go by n, from 1.
   tokenBucketDelays: ({ qps, burst, ...rest }) => {
     const length = Math.max(...Object.values<number>(rest).flat());
-    let queue = workQueue(limiterOf({ type: 'bucket', qps, burst } as In));
+    let queue = workQueue({ type: 'bucket', every: SECOND / qps, burst });
     const delays = Array.from({ length }, (_, i) => {
       const [next, wait] = limit(queue, `${i}`, 0);
       queue = next;
