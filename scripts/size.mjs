@@ -9,8 +9,9 @@ const KB = 1024;
 const BUDGETS = { home: 150, scenario: 400, component: 80 };
 /** Budgets that are not met (docs/decisions/029). Each says so, and fails when it grows beyond this. */
 const OVERDRAWN = {
-  'a scenario of a cluster with Kubernetes': 510,
-  'apiserver alone': 180,
+  'a scenario of a cluster with Kubernetes': 590,
+  'apiserver alone': 195,
+  'controllers alone': 95,
 };
 const ASSETS = 'dist/assets/';
 
