@@ -17,7 +17,7 @@ export const PATH: readonly Chapter[] = [
   {
     name: { en: 'A cluster, alive', ko: '살아 있는 클러스터' },
     promise: {
-      en: 'You say what you want; Kubernetes keeps making it true.',
+      en: 'You say what you want, and it is kept true.',
       ko: '원하는 것을 말하면 쿠버네티스가 계속 그렇게 만들어요.',
     },
     lessons: ['replicas-heal', 'apply-journey', 'rollout', 'zero-of-three'],
@@ -65,7 +65,7 @@ export const PATH: readonly Chapter[] = [
   {
     name: { en: 'The gate and the memory', ko: '관문과 기억' },
     promise: {
-      en: 'Every change passes the API server and gets a number in etcd.',
+      en: 'Every change is judged, and gets a number.',
       ko: '모든 변경은 API 서버를 지나 etcd에서 번호를 받아요.',
     },
     lessons: [
@@ -97,7 +97,7 @@ export const PATH: readonly Chapter[] = [
   {
     name: { en: 'When the network breaks', ko: '네트워크가 끊기면' },
     promise: {
-      en: 'A store can be right or answer everyone, and here one sees which.',
+      en: 'A store can be right, or answer everyone.',
       ko: '옳은 답이냐 모두에게 답하느냐, 그 선택이 눈에 보여요.',
     },
     lessons: [
