@@ -369,12 +369,13 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   if (/^CreateContainer/.test(waits)) return told('config', undefined, waitingOf);
   const unready = unreadyOf(pod);
   const wasKilled = last(/^Killing .* failed \w+ probe/) !== undefined;
-  // What a probe has killed runs again at once. It is over that when it has lasted twice as long as the last time.
+  // What a probe has killed may run again. It is over that when it has lasted twice as long as the last time.
   const isDown = unready.some(({ state, lastState: { terminated: end } }) => {
     if (!state.running) return state.terminated ?? end;
     if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
     const ended = sinceStart(scope.epoch, end.finishedAt);
-    return scope.now - ended < 2 * (ended - sinceStart(scope.epoch, end.startedAt));
+    const began = sinceStart(scope.epoch, state.running.startedAt);
+    return scope.now - began < 2 * (ended - sinceStart(scope.epoch, end.startedAt));
   });
   if (isDown) {
     if (exitOf(pod).includes('OOMKilled')) return told('outOfMemory', last(/^BackOff/), exitOf);

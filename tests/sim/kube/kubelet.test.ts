@@ -196,6 +196,16 @@ test('a probe of readiness that fails keeps a pod out, one of liveness restarts 
   );
 });
 
+test('a container that its probe kills again and again backs off, and is started again', () => {
+  const cluster = new Nodes({ ...ONE, images: { slow: { ready: 'never' } } });
+  const livenessProbe = { tcpSocket: { port: 8080 }, periodSeconds: 1 };
+  cluster.place({ containers: [{ name: 'app', image: 'slow:1', livenessProbe }] });
+  const waits = () => JSON.stringify(cluster.container()?.state ?? {}).includes('CrashLoopBackOff');
+  cluster.untilTrue(waits, 30);
+  expect(cluster.container()?.restartCount).toBe(2);
+  cluster.untilTrue(() => cluster.container()?.restartCount === 3, 30);
+});
+
 test('a deleted pod gets its time to end, and its object goes last', () => {
   const cluster = new Nodes();
   cluster.place(nginx);

@@ -60,9 +60,11 @@ export function beginStart(turn: KubeletTurn, uid: string, container: Container)
 function isHeldBack(turn: KubeletTurn, pod: Pod, { name }: Container, since: Micros): boolean {
   const { metadata } = pod;
   const { backoffs, release } = turn.state;
-  const ended = newestOf(runtimeOf(turn, metadata.uid), name)?.end;
-  // Whoever was stopped in this very round is started again at once.
-  if (ended === undefined || ended === null || ended.at > since) return false;
+  // One that a probe has stopped in this very round still counts as running: the wait goes by the end before.
+  const ended = runtimeOf(turn, metadata.uid)?.containers.findLast(
+    (one) => one.name === name && one.end !== null && one.end.at <= since,
+  )?.end;
+  if (!ended) return false;
   const key = `${metadata.uid}/${name}`;
   const backoff = backoffs.get(key);
   if (backoff === undefined || !isBackingOff(backoff, ended.at, turn.now)) {
