@@ -321,6 +321,8 @@ export interface Refused {
   readonly path: readonly (string | number)[];
   readonly message: string;
   readonly remedy: string;
+  /** All happens as written, given something that the model cannot know. */
+  readonly isAssumed?: true;
 }
 
 export interface Founded {

@@ -29,6 +29,8 @@ export interface Panel<Name extends string = string> extends Part {
   readonly insteadOf?: string;
   /** It is this figure, live: the task of a lesson that is told on it opens here. Other runs have no word for it. */
   readonly figure?: string;
+  /** The map does not draw what that figure is about, so Explore keeps the picture at every step. */
+  readonly isOnlyView?: boolean;
   /** Whether this cluster has something for it to show. */
   readonly offered: (cluster: ClusterSpec) => boolean;
   /** How the palette offers it where the scenario does not name it; absent = it does not. */

@@ -21,6 +21,7 @@ interface Gap {
   /** What happens here, and what one has to know or can do. */
   readonly en: (value: string, holder: unknown) => readonly [string, string];
   readonly ko: Gap['en'];
+  readonly isAssumed?: true;
 }
 
 const IMAGE = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
@@ -343,6 +344,7 @@ const GAPS: readonly Gap[] = [
   {
     at: IMAGE,
     unless: isAccountedFor,
+    isAssumed: true,
     en: (image) => [
       `No registry is asked, so the image "${image}" is taken to exist`,
       `if it does not, use the tag :broken, or write cluster.images: {"${image}": {missing: true}} in the scenario (false if it does)`,
@@ -418,7 +420,7 @@ export function unmodelledOf(
       );
       return gaps.map((gap) => {
         const [message, remedy] = gap[lang](value, holder);
-        return { path, message, remedy };
+        return { path, message, remedy, ...(gap.isAssumed && { isAssumed: gap.isAssumed }) };
       });
     }),
   );

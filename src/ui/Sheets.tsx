@@ -1,7 +1,9 @@
 import './sheets.css';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { FigureProps, PanelProps, Size } from '../components/panel';
-import { select } from '../store/store';
+import { workloadOf } from '../store/selectors';
+import { lessonStepAt } from '../store/steps';
+import { type State, select } from '../store/store';
 import { useAsked } from './asking';
 import { Drawing } from './Drawing';
 import { blend, drawMarks, type Mark, word } from './marks';
@@ -100,12 +102,11 @@ const LINE = 24;
 /** The figure at the cursor of whichever branch. */
 export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
   const { sheets, instant: frame, side, variant } = props;
-  const show = new Set(sheets.live);
+  const show = new Set(useOrreryState((state) => toldLayers(state, sheets.name)) ?? sheets.live);
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [selection, setSelection] = useState<string | null>(null);
   const scenery = useAsked('scenery', { figure: sheets.name }, side);
-  if (scenery === undefined) return <div data-busy />;
   const size: Size = {
     ...props.size,
     height: variant === 'article' ? NARROW.height : props.size.height - LINE,
@@ -116,6 +117,14 @@ export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
     ? sheets.layout
     : (input: SheetInput) => vacancy(sheets, input);
   const drawn = staged({ ...sheets, layout }, { instant, size, room, show, lang, selection });
+  // The toolbar and the workload view take up what is drawn.
+  const workload = drawn.marks.marks
+    .flatMap(({ is }) => workloadOf(frame.objects, is?.entity ?? '') ?? [])
+    .at(-1);
+  useEffect(() => {
+    if (workload && side === 'own') store.setState({ workload });
+  }, [store, workload, side]);
+  if (scenery === undefined) return <div data-busy />;
   function onSelect(id: string | null): void {
     setSelection(id);
     if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });
@@ -134,4 +143,12 @@ export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
       </p>
     </div>
   );
+}
+
+/** While the lesson's sentence stands beside its picture, the picture has what that names. */
+function toldLayers({ run, place, instant, branches }: State, name: string) {
+  if (run === null || place.page !== 'stage' || branches.current !== 'A') return undefined;
+  const { lesson, figure } = run.input.scenario;
+  if (figure !== name || (place.cameFrom ?? lesson.length) === lesson.length) return undefined;
+  return lesson[lessonStepAt(run.lesson.steps, instant.at)]?.scene?.show;
 }

@@ -167,6 +167,7 @@ export class FixturePlayer implements Player {
       auditLog: [],
       whyShort: null,
       workloadCourse: null,
+      workloadTurns: [],
       etcdReached: null,
       explain: null,
       notes: [],

@@ -162,3 +162,35 @@ it('the clicker leads through a run without a lesson, and back', async () => {
   await session.settled();
   expect(store.getState().instant.at).toBe(0);
 });
+
+it('the clicker stops at each pod of an ordered start, and not in the quiet after it', async () => {
+  const labels = { app: 'db' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'a', image: 'pg:1' }] } };
+  const spec = { replicas: 3, selector: { matchLabels: labels }, template };
+  const document = {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'mine', title: 'Mine' },
+    until: '40s',
+    panels: ['workload'],
+    cluster: { nodes: 1, etcd: { members: 1 } },
+    objects: [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }],
+  };
+  const { store, session } = await stage(
+    await formatLink({ route: { kind: 'custom', document }, view: { t: 0 } }),
+  );
+  changeView(store, { reducedMotion: true });
+  await session.computed();
+  async function after(press: () => void) {
+    const { at } = store.getState().instant;
+    press();
+    await expect
+      .poll(() => store.getState().instant.at, { interval: 5, timeout: 15_000 })
+      .not.toBe(at);
+    return (await session.query('whyShort', { id: 'statefulset/default/db' }))?.gist;
+  }
+  for (const gist of ['0/3', '1/3', '2/3', '3/3', '3/3'])
+    expect(await after(session.nextLessonStep)).toBe(gist);
+  expect(store.getState().instant.at).toBe(40e6);
+  for (const gist of ['3/3', '2/3']) expect(await after(session.previousLessonStep)).toBe(gist);
+});

@@ -42,3 +42,25 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
     ]);
   });
 });
+
+test('Explore keeps the CronJob that the lesson tells of', async ({ page }) => {
+  await open(page, '#/s/jobs?step=5&lang=en');
+  await expect(page.locator('[data-entity="cronjob/default/tick"]')).toBeVisible();
+  await page.keyboard.press('e');
+  await expect(page.locator('[data-panel=jobs]')).toContainText('CronJob');
+  await expect(page.getByTitle('kubectl delete cronjob/tick')).toBeVisible();
+});
+
+test('an image that is taken to exist raises no alarm', async ({ page }) => {
+  const spec = { containers: [{ name: 'a', image: 'pg:1' }] };
+  const document = {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'mine', title: 'Mine' },
+    until: '2s',
+    cluster: { nodes: 1 },
+    objects: [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'db' }, spec }],
+  };
+  await open(page, await formatLink({ route: { kind: 'custom', document }, view: { lang: 'en' } }));
+  await expect(page.locator('[data-notice=doubts]')).toHaveText(/^What this run assumes.*"pg:1"/);
+});

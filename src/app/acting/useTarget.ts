@@ -44,6 +44,7 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   pipeline: 'apiserver',
   gate: 'apiserver',
   workload: 'workload',
+  jobs: 'workload',
 };
 
 /** The kind of thing that the first panel is all about, if there is one. */

@@ -21,7 +21,9 @@ export function explore(store: Store, session: Session, { step, at, events, isTa
   if (place.page !== 'lesson') return;
   session.step({ at, step: events });
   const { route, explicit } = place;
-  const own = isTask && PANELS.find(({ figure }) => figure === run?.input.scenario.figure);
+  const scenario = run?.input.scenario;
+  const picture = PANELS.find(({ figure }) => figure === scenario?.figure);
+  const own = (isTask || picture?.isOnlyView) && picture;
   store.setState({
     // The request that the lesson tells of, whichever was looked at before.
     view: { ...view, request: '', option: '' },

@@ -1,5 +1,6 @@
-import type { SeekTarget } from '../../player/types';
+import type { Player, SeekTarget } from '../../player/types';
 import { selectionOfName } from '../../store/selection';
+import { stagedPanels } from '../../store/shownPanels';
 import type { Run } from '../../store/shownRun';
 import { lessonStepAt, nextStop, previousStop, stopOf } from '../../store/steps';
 import { horizonOf, ownDeeds, type State, type Store, select } from '../../store/store';
@@ -15,6 +16,7 @@ export interface LessonSteps {
 
 interface Parts {
   readonly store: Store;
+  readonly query: Player['query'];
   readonly step: (target: SeekTarget) => void;
   readonly play: (until: number) => void;
   readonly onLessonStop: () => void;
@@ -46,6 +48,7 @@ function untoldStops({ run, instant: { end } }: State): readonly number[] | null
 
 export function createLessonSteps({
   store,
+  query,
   step,
   play,
   onLessonStop,
@@ -65,8 +68,29 @@ export function createLessonSteps({
     if (focus !== undefined) select(store, selectionOfName(focus));
   }
 
+  /** Where no lesson says when to stop and a workload is drawn, its counts do. */
+  function withStops(go: (stops: readonly number[] | null) => void): () => void {
+    return () => {
+      const state = store.getState();
+      const stops = ownStops(state);
+      if (stops === null || !stagedPanels(state).some(({ name }) => name === 'workload'))
+        return go(stops);
+      const [first = 0] = stops;
+      query('workloadTurns', { id: state.workload }).then(
+        (turns) => {
+          const { run, instant } = store.getState();
+          if (run?.input.scenario !== state.run?.input.scenario) return;
+          const later = turns.filter((at) => at > first && at < instant.end.at);
+          go(later.length > 0 ? [first, ...later, instant.end.at] : stops);
+        },
+        // A broken run says so itself.
+        () => undefined,
+      );
+    };
+  }
+
   return {
-    nextLessonStep() {
+    nextLessonStep: withStops((stops) => {
       const { run, instant, playback, view } = store.getState();
       if (run === null) return;
       // While a step is still being played, asking for the next one first ends it.
@@ -74,7 +98,7 @@ export function createLessonSteps({
       // A clicker has no other key to get past a question with.
       const isAsked = horizonOf(store.getState()) === instant.at;
       skipQuestion(store);
-      let own = ownStops(store.getState())?.find((at) => at > instant.at);
+      let own = stops?.find((at) => at > instant.at);
       // What is not computed yet only seems to be quiet.
       if (own === instant.end.at && !run.isComplete)
         own = Math.min(own, instant.at + Math.ceil(own / PRESSES));
@@ -93,10 +117,9 @@ export function createLessonSteps({
         jumpTo(run, stop);
         onLessonStop();
       }
-    },
-    previousLessonStep() {
+    }),
+    previousLessonStep: withStops((own) => {
       const { run, instant } = store.getState();
-      const own = ownStops(store.getState());
       const stop =
         own === null
           ? previousStop(run?.lesson.steps ?? [], instant.at)
@@ -104,7 +127,7 @@ export function createLessonSteps({
       if (stop != null) jumpTo(run, stop);
       else if (ownDeeds(store.getState()).length > 0) leaveOwnRun();
       else toLessonBefore(store);
-    },
+    }),
     goToLessonStep(index) {
       const { run } = store.getState();
       jumpTo(run, run && stopOf(run.lesson.steps, index));

@@ -207,6 +207,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
 
   const lessonSteps = createLessonSteps({
     store,
+    query: (name, ask) => player.query(name, ask),
     step,
     play,
     onLessonStop,

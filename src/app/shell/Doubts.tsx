@@ -14,11 +14,13 @@ export const texts = {
   en: {
     title: 'Not everything in this document happens.',
     places: (count: number) => `Where (${count})`,
+    assumed: (count: number) => `What this run assumes (${count})`,
     dismiss: 'Hide this message',
   },
   ko: {
     title: '이 문서에 적힌 일이 모두 일어나지는 않아요.',
     places: (count: number) => `${count}곳 보기`,
+    assumed: (count: number) => `이 실행이 가정하는 것 ${count}가지`,
     dismiss: '이 메시지 숨기기',
   },
 } as const;
@@ -32,6 +34,7 @@ export default function Doubts() {
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
   const [said, setSaid] = useState<readonly string[]>([]);
+  const [isQuiet, setQuiet] = useState(false);
   const [hidden, setHidden] = useState<unknown>(null);
   const scenario = run?.input.scenario;
 
@@ -47,7 +50,9 @@ export default function Doubts() {
     ];
     let isCurrent = true;
     void placed(found, source).then((lines) => {
-      if (isCurrent) setSaid(lines);
+      if (!isCurrent) return;
+      setSaid(lines);
+      setQuiet(found.every((one) => 'isAssumed' in one));
     });
     return () => {
       isCurrent = false;
@@ -55,14 +60,23 @@ export default function Doubts() {
   }, [run, isUntouched, source, lang]);
 
   if (said.length === 0 || !isUntouched || hidden === scenario) return null;
+  const dismiss = (
+    <p className="buttons">
+      <button type="button" className="btn" onClick={() => setHidden(scenario)}>
+        {words.dismiss}
+      </button>
+    </p>
+  );
   return (
-    <section className="notice" role="status" data-notice="doubts">
-      <p>
-        <b>{words.title}</b>
-      </p>
+    <section className={isQuiet ? 'notice assumed' : 'notice'} role="status" data-notice="doubts">
+      {!isQuiet && (
+        <p>
+          <b>{words.title}</b>
+        </p>
+      )}
       {/* On a phone the list would leave no room for the run. */}
-      <details open={window.innerWidth >= 640}>
-        <summary>{words.places(said.length)}</summary>
+      <details open={!isQuiet && window.innerWidth >= 640}>
+        <summary>{words[isQuiet ? 'assumed' : 'places'](said.length)}</summary>
         <ul>
           {said.map((one) => (
             <li key={one} lang={/[가-힣]/.test(one) ? 'ko' : 'en'}>
@@ -70,12 +84,9 @@ export default function Doubts() {
             </li>
           ))}
         </ul>
+        {isQuiet && dismiss}
       </details>
-      <p className="buttons">
-        <button type="button" className="btn" onClick={() => setHidden(scenario)}>
-          {words.dismiss}
-        </button>
-      </p>
+      {!isQuiet && dismiss}
     </section>
   );
 }

@@ -6,7 +6,7 @@ import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
 import { controllerOf } from './sim/caches';
-import { runAt, whyShort } from './workloads';
+import { runAt, whyShort, workloadTurns } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
 export interface OwnersView extends Chain {
@@ -24,6 +24,7 @@ export const answers = {
     whyShort,
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
+    workloadTurns,
   },
   scenery(moment, { figure }) {
     const view = SCENERY[figure]?.(moment) ?? null;

@@ -2,7 +2,7 @@ import type { EventId, Micros, Note } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
 import type { ProcessState } from '../../kube/daemon';
-import type { KubeObject, Lease } from '../../kube/types';
+import type { KubeObject, Lease, Pod } from '../../kube/types';
 import { changesOf } from '../apiserver/apiChanges';
 import { whenSaid } from '../apiserver/inquiries';
 import { storedObjects } from '../apiserver/objects';
@@ -14,6 +14,7 @@ import { lastNoted, runIndex } from '../noted';
 import { familyOf, idOf, makesPods, plainly } from './ownerChain';
 import { gistOf, type Scope, type Shortfall, shortfallOf, type Witness } from './shortfall';
 import { controllerOf } from './sim/caches';
+import { hasEnded, isReady } from './sim/pods';
 import type { ControllersState } from './types';
 
 /** A workload as a run knows it: since when each object says what it says, and what has become of its pods. */
@@ -78,6 +79,36 @@ export const pastOf = runIndex(
     }
   },
 );
+
+/** Changes closer than this are one: a pod gets ready, its owner counts it and makes the next. */
+const AT_ONCE = 300_000;
+
+/** When its counts have changed and settled, in all that is computed; of every workload where `id` is ''. */
+export function workloadTurns({ history }: Moment, { id }: { readonly id: string }): Micros[] {
+  const { versions, children } = pastOf(history);
+  const family = new Set(id === '' ? [...children.values()].flatMap((ids) => [...ids]) : [id]);
+  const times: Micros[] = [];
+  for (const member of family) {
+    let before = '';
+    for (const { at, object } of versions.get(member) ?? []) {
+      const now = object === null ? '' : countedAs(object);
+      if (now === before) continue;
+      before = now;
+      times.push(at);
+      for (const child of children.get(object?.metadata.uid ?? '') ?? []) family.add(child);
+    }
+  }
+  return times
+    .sort((a, b) => a - b)
+    .filter((at, i) => (times[i + 1] ?? Infinity) - at > AT_ONCE)
+    .map((at) => at + AT_ONCE);
+}
+
+function countedAs(object: KubeObject): string {
+  if (object.kind !== 'Pod') return `has ${gistOf(object)}`;
+  if (object.metadata.deletionTimestamp || hasEnded(object as Pod)) return '';
+  return isReady(object as Pod) ? 'ready' : 'unready';
+}
 
 export interface Run extends Scope {
   readonly moment: Moment;

@@ -71,6 +71,7 @@ export const jobsPicture = panel({
   ...ownersPicture,
   name: 'jobs',
   figure: 'jobs',
+  isOnlyView: true,
   load: async () => ({ default: (await import('./JobsFigure')).JobsPanel }),
 });
 
