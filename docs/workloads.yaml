@@ -8,7 +8,7 @@ metadata:
     en: Choose a workload and ask why it is stuck. Roll web back, or give api more load. PageDown goes on.
     ko: 워크로드를 골라 왜 멈췄는지 살펴보세요. web을 롤백하거나 api의 부하를 늘려 보세요. PageDown을 누르면 이어져요.
   topic: controllers
-until: 120s
+until: 180s
 poster: 45s
 focus: deployment/default/web
 panels: [workload]
@@ -21,7 +21,7 @@ cluster:
     agent: { missing: true }
     broken: { exits: 1, after: 2s }
     report: { exits: 0, after: 3s }
-    api: { uses: { cpu: 180m } }
+    api: { missing: false }
 objects:
   # Its update at 20 s stops between the two bounds.
   - apiVersion: apps/v1
@@ -102,7 +102,7 @@ objects:
         spec:
           template:
             spec: { restartPolicy: Never, containers: [{ name: app, image: "report:1" }] }
-  # Busier than its autoscaler wants it.
+  # Its pods share a load: the autoscaler adds pods until each uses 250m or less.
   - apiVersion: apps/v1
     kind: Deployment
     metadata: { name: api }
@@ -113,17 +113,20 @@ objects:
         metadata: { labels: { app: api } }
         spec:
           containers:
-            - { name: app, image: "api:1", resources: { requests: { cpu: 200m } } }
+            - { name: app, image: "api:1", resources: { requests: { cpu: 500m } } }
   - apiVersion: autoscaling/v2
     kind: HorizontalPodAutoscaler
     metadata: { name: api }
     spec:
       scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
-      maxReplicas: 6
+      maxReplicas: 8
+      # The default of 300 s would outlast this run.
+      behavior: { scaleDown: { stabilizationWindowSeconds: 15 } }
       metrics:
         - type: Resource
           resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } }
 timeline:
+  - { at: 0s, do: load, label: app=api, cpu: 950m }
   - at: 20s
     do: request
     method: PATCH

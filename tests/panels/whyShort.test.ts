@@ -109,18 +109,48 @@ describe('the example of the docs', () => {
     expect((third?.spans[0]?.at ?? 0) / 1e6).toBeCloseTo((early.why.retryAt ?? -1e6) / 1e6, 0);
   });
 
+  const [target, scaler] = EXAMPLE.objects.slice(-2);
+  const alone = { focus: undefined, objects: [target, scaler] };
+  // More pods relieve none of these.
+  const capped = run({
+    ...alone,
+    cluster: { ...EXAMPLE.cluster, images: { api: { uses: { cpu: '450m' } } } },
+    objects: [target, { ...scaler, spec: { ...scaler.spec, maxReplicas: 6, behavior: undefined } }],
+    timeline: [],
+  });
+
+  test('its autoscaler settles, and follows the load up and down', () => {
+    const [load] = EXAMPLE.timeline;
+    const { levels } = run({
+      ...alone,
+      until: EXAMPLE.until,
+      timeline: [load, { ...load, at: '70s', cpu: '1450m' }, { ...load, at: '115s' }],
+    }).course('deployment/api', 179);
+    const readyAt = (seconds: number) => levels.findLast(({ at }) => at < seconds * 1e6)?.ready;
+    expect([15, 45, 70, 115, 179].map(readyAt)).toEqual([2, 4, 4, 6, 4]);
+  });
+
+  test('only a pod that has failed is marked so', () => {
+    const marked = (name: string) =>
+      layoutCourse(course(name, 69), 69e6, { width: 780, height: 400 }, texts.en).marks.filter(
+        ({ look }) => look === 'life failed',
+      ).length;
+    expect(['job/migrate', 'cronjob/report', 'deployment/web'].map(marked)).toEqual([3, 0, 0]);
+  });
+
   test('the autoscaler says who is in its average', () => {
     const rowsAt = (at: number) =>
       scalingRows(
-        course('horizontalpodautoscaler/api', at).scaling ?? expect.fail('it has not looked'),
+        capped.course('horizontalpodautoscaler/api', at).scaling ??
+          expect.fail('it has not looked'),
         texts.en,
       ).map((row) => row.join(' '));
     expect(rowsAt(50)).toEqual([
-      'in the average 2',
+      'pods counted 2',
       'set aside: just started 2',
-      'cpu 360m ÷ 400m 90%',
+      'cpu 900m ÷ 1000m 90%',
       texts.en.again,
-      'cpu 360m ÷ 800m 45%',
+      'cpu 900m ÷ 2000m 45%',
       '45% ÷ target 50% 0.90',
       'within the tolerance 4',
       'replicas 4',
@@ -133,10 +163,10 @@ describe('the example of the docs', () => {
   });
 
   test('an autoscaled workload lies between the bounds of its autoscaler', () => {
-    const api = course('deployment/api', 69);
+    const api = capped.course('deployment/api', 69);
     expect(headlineOf(api, texts.en)).toBe('The autoscaler wants 8, capped at 6 by maxReplicas.');
     expect(api.levels.find(({ maxReplicas }) => maxReplicas)?.at).toBeLessThan(5e6);
-    expect(drawn('deployment/api', 69).slice(0, 4)).toEqual([
+    expect(capped.drawn('deployment/api', 69).slice(0, 4)).toEqual([
       'maxReplicas 6',
       'wanted 6',
       'minReplicas 1',

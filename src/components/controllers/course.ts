@@ -94,6 +94,7 @@ export interface Row extends Pick<Link, 'id' | 'name' | 'gist'> {
   /** null also where its group says it. */
   readonly edition: Edition | null;
   readonly isSelected: boolean;
+  readonly hasFailed: boolean;
   /** When the Job's pod before it failed, if it was made after that. */
   readonly failureAt: Micros | null;
   readonly spans: readonly Span[];
@@ -416,6 +417,7 @@ function groupOf(
       spans,
       edition: edition === null ? editionOf(life.last) : null,
       isSelected: selected.includes(id),
+      hasFailed: note !== 'removed' && life.last.status?.phase === 'Failed',
       failureAt: failureAt !== null && failureAt < (spans[0]?.at ?? 0) ? failureAt : null,
     };
   });
@@ -430,6 +432,7 @@ function groupOf(
         note: 'unmade',
         edition: null,
         isSelected: false,
+        hasFailed: false,
         failureAt: null,
         spans: [],
       });

@@ -28,6 +28,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   const selected = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
+  const isMaximized = useOrreryState(({ view }) => view.maximized);
   const [clicked, setClicked] = useState<string | null>(null);
   // It stays while one looks at a node or an event, and when the selected pod has gone.
   const kept = useOrreryState(({ workload }) => workload);
@@ -63,8 +64,9 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
       </div>
     );
   const isWide = size.width >= 580;
-  const scale = size.width >= 900 && (variant === 'projector' || size.height > 520) ? 7 / 6 : 1;
-  const isWall = variant === 'projector' && size.width >= 900;
+  const isWall = (variant === 'projector' || isMaximized) && size.width >= 900;
+  const isRoomy = isWall || (size.width >= 900 && size.height > 520);
+  const scale = isWall && isMaximized ? 4 / 3 : isRoomy ? 7 / 6 : 1;
   const beside = isWall ? WALL_SUMS : isWide ? SUMS : variant === 'article' ? 0 : 16;
   const stacked = variant === 'article' ? 320 : Math.max(220, size.height - LINES - SUMS_BELOW);
   const paper = {

@@ -242,7 +242,7 @@ function editionIn(edition: Edition | null, say: CourseTexts): string {
 
 function rowOf(
   { course, width, left, now, xOf, say }: Sheet,
-  { id, name, gist, note, spans, edition, failureAt }: Row,
+  { id, name, gist, note, spans, edition, failureAt, hasFailed }: Row,
   y: number,
 ): Mark[] {
   const bars = spans.flatMap(({ at, state, isNew }, i) =>
@@ -283,9 +283,14 @@ function rowOf(
   ] as const;
   const said = wordings.flatMap((text) =>
     places.flatMap(([from, room, look]) =>
-      fitted([text], [TYPE], room - 12, { x: from, y: ROW / 2, look }),
+      fitted([text], [TYPE], room - 12, {
+        x: from,
+        y: ROW / 2,
+        look: hasFailed ? `${look} no strong` : look,
+      }),
     ),
   );
+  if (hasFailed) bars.push(box(`${id} end`, 'life failed', x + length - 1, y + 3, 3, ROW - 6));
   if (failureAt !== null && spans[0]) {
     const time = `${Math.round((spans[0].at - failureAt) / 1e6)}\u00a0s`;
     const gap = xOf(spans[0].at) - start;
@@ -316,7 +321,7 @@ function sampleOf(scaling: Scaling | null, pod: string, say: CourseTexts): strin
   return pods
     .filter(({ name }) => name === pod)
     .flatMap(({ standing, used, assumed }) => [
-      say.standings[standing],
+      standing === 'counted' ? say.counted : say.standings[standing],
       standing === 'counted' ? amountOf(used ?? 0, resource) : '',
       assumed === null ? '' : say.assumed(amountOf(assumed, resource)),
     ]);

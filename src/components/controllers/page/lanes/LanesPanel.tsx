@@ -191,6 +191,14 @@ function rowOf(copy: string, lane: Lane, { say, now, ...desk }: Desk) {
           mark(`ladder ${one.key}`, 'ladder', ladderOf(one), `${say.ladder[1]} ${waits}`),
         ];
       }),
+      delayed.length > 0 &&
+        delayed.every(({ failures }) => failures === 0) &&
+        mark(
+          'awaited',
+          'quiet',
+          say.awaited[name] ?? say.nextLook,
+          say.planned(delayed.map(({ key }) => key).join(', ')),
+        ),
       more.delayed > 0 && mark('later', 'quiet', say.others(more.delayed), say.later[1]),
     ],
     last:

@@ -86,6 +86,12 @@ const en = {
     `A worker has ${key}, and no other gets it meanwhile.${asks && ` It awaits the answer to ${asks}`}`,
   failed: ({ key, failures, error }: Key) =>
     `${key} comes back later. Failures in a row: ${failures}. ${error}`,
+  /** By controller, where it plans a look for one reason only. */
+  awaited: {
+    'deployment-controller': 'until the progress deadline',
+    'cronjob-controller': 'until the next run',
+  } as Record<string, string>,
+  nextLook: 'until the next look',
   planned: (key: string) =>
     `Nothing has failed: the controller has planned another look at ${key}.`,
   rung: (failures: number, wait: string) =>
@@ -167,6 +173,8 @@ const ko: typeof en = {
     `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${asks && ` 응답을 기다리는 요청: ${asks}`}`,
   failed: ({ key, failures, error }) =>
     `${key} 키는 연달아 ${failures}번 실패해서 나중에 다시 와요. ${error}`,
+  awaited: { 'deployment-controller': '뒤 진행 기한 확인', 'cronjob-controller': '뒤 다음 실행' },
+  nextLook: '뒤 다시 확인',
   planned: (key) => `실패가 아니에요. 컨트롤러가 ${key} 키를 다시 보기로 예약했어요.`,
   rung: (failures, wait) => `연달아 ${failures}번 실패한 키는 ${wait} 동안 기다려요.`,
   finished: (key, error) =>
