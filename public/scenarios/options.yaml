@@ -137,8 +137,8 @@ lesson:
     show: [stations, request, allow-privileged]
     lasts: 2400ms
     clauses:
-      - en: With this switch off, such a pod is invalid, whoever asks.
-        ko: 이 스위치가 꺼져 있으면 누가 보내든 잘못 적은 파드예요.
+      - en: It sounds like admission, but this switch is built into validation.
+        ko: 승인 같지만, 이 스위치는 잘 적었는지 보는 단계에 들어 있어요.
         when: { moment: refused }
     noteRef: A3
   - from: { moment: second-sent }
@@ -225,7 +225,7 @@ closing:
     ko: API 서버의 옵션이 무엇을 통과시킬지 정해요. 옵션은 시작할 때 읽어요.
   note: A3
   card:
-    en: "--apiserver-count told a server how many of them run. Today each signs in by itself."
+    en: "--apiserver-count told a server how many of them run. Today they list themselves in etcd."
     ko: "--apiserver-count는 서버가 모두 몇 대인지 알려 주던 옵션이에요. 지금은 각자 등록해요."
   challenge:
     en: Enable an admission plugin that does not exist.
@@ -237,7 +237,7 @@ closing:
     - label: { en: Enable Magic, ko: Magic 켜기 }
       at: 26s
       actions:
-        - { do: flags, set: { enable-admission-plugins: "NodeRestriction,Magic" } }
+        - { do: flags, set: { enable-admission-plugins: "NodeRestriction,AlwaysPullImages,Magic" } }
     - label: { en: Take it out again, ko: 다시 빼기 }
       at: 30s
       after: 3s
@@ -245,4 +245,4 @@ closing:
         en: It knows every name on the list, so it starts.
         ko: 목록의 이름을 모두 아니까 서버가 떠요.
       actions:
-        - { do: flags, set: { enable-admission-plugins: NodeRestriction } }
+        - { do: flags, set: { enable-admission-plugins: "NodeRestriction,AlwaysPullImages" } }

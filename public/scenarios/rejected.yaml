@@ -151,7 +151,7 @@ lesson:
     clauses:
       - en: Five stations check a request, always in this order.
         ko: 다섯 곳이 늘 이 순서로 요청을 검사해요.
-      - en: At the small mark it is filled in.
+      - en: The small mark adds what you left out.
         ko: 작은 점에서는 빈칸을 채워요.
     noteRef: A2
   - from: { moment: guess-sent }

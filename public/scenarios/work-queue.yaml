@@ -89,8 +89,8 @@ lesson:
     clauses:
       - en: The worker takes the name.
         ko: 워커가 이름을 꺼내요.
-      - en: It compares the pods wanted with those there.
-        ko: 원하는 파드 수와 있는 수를 비교해요.
+      - en: "It looks at pods wanted and pods there: it reconciles."
+        ko: 원하는 파드 수와 있는 수를 보고 맞춰요. 이것이 조정이에요.
         when: 17150ms
     noteRef: C6
   - stop: 17800ms
@@ -158,8 +158,8 @@ lesson:
       - en: It fails again, and again.
         ko: 실패하고 또 실패해요.
         when: { moment: twice }
-      - en: Each wait is twice as long as the last.
-        ko: 기다림은 두 배씩 길어져요.
+      - en: "Each wait is twice the last: a back-off."
+        ko: 기다림은 두 배씩 길어져요. 백오프라고 해요.
         when: { moment: thrice }
     noteRef: C6
   - stop: 40100ms
@@ -183,8 +183,8 @@ closing:
     en: Delete two of the nine pods while the worker is busy.
     ko: 워커가 바쁠 때 파드 아홉 중 둘을 지워 보세요.
   because:
-    en: Both pods put their owner’s name into the queue. One look found two missing.
-    ko: 두 파드 모두 소유자의 이름을 큐에 넣었어요. 한 번 보고 둘이 모자란 것을 알았어요.
+    en: One look found both missing. They have ended since, so the name is queued again.
+    ko: 한 번 보고 둘이 모자란 것을 알았어요. 그사이 두 파드가 끝나서 이름이 또 큐에 들어왔어요.
   deeds:
     - label: { en: Delete two pods, ko: 파드 둘 지우기 }
       at: 40100ms
