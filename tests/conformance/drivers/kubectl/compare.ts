@@ -19,6 +19,8 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
   [/\.[0-9a-f]{16}\b/g, '.EVENT'],
   [/[^\s]*?(LIVE|MERGED)-\d+/g, '$1'],
   [/(was previously negative\))\n@@[\s\S]*/, '$1'],
+  // A CronJob's Jobs are called after their minute.
+  [drawn('-\\d{8}(-V{5})?\\b'), '-HASH'],
   [drawn('-V{7,10}(-V{5})?\\b'), '-HASH'],
   [drawn('(hash"?[=:] ?"?)V{7,10}\\b'), '$1HASH'],
   [drawn('-V{5}\\b'), '-RANDOM'],

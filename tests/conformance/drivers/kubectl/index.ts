@@ -7,10 +7,7 @@ import { Conversation, type Said, type Step } from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
-/** Kinds that have no controller yet, by what one types for them. */
-const OTHER_KINDS: Readonly<Record<string, string>> = {};
-
-/** Other parts of a cluster that are not modelled, by what a recording shows of them. */
+/** Parts of a cluster that are not modelled, by what a recording shows of them. */
 const PARTS: Readonly<Record<string, RegExp>> = {
   // Whatever is answered without a kubelet is compared.
   'logs and exec': /^kubectl (?:logs|exec|attach|port-forward|top|cp) .*\n.*\n./,
@@ -21,28 +18,8 @@ const PARTS: Readonly<Record<string, RegExp>> = {
 /** The script of a recording kept quiet where a kubelet speaks: of containers, in a node's conditions. */
 const NO_KUBELET = /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/;
 
-/** Kinds whose pods are listed with all others, once there is one of them. */
-const MAKE_PODS: ReadonlySet<string> = new Set([]);
-const LISTS_PODS =
-  /kubectl (?:get|describe|delete|wait|drain) .*\b(?:all|po|pods?|nodes?|events|controllerrevisions)\b/;
-
 /** What a step needs that is not there; '' = nothing. */
-function missingIn({
-  run,
-  wait = '',
-  stdout,
-  stderr,
-  files = {},
-  stdin = '',
-  meanwhile = [],
-}: Step) {
-  // What is refused needs no controller.
-  if (stdout === '' && / is invalid: /.test(stderr)) return '';
-  const written = [...Object.values(files), stdin].join('\n');
-  for (const [, kind = ''] of written.matchAll(/(?<![\w.])"?kind"?: ?"?([A-Z]\w+)/g))
-    if (kind in OTHER_KINDS) return kind;
-  for (const [kind, names] of Object.entries(OTHER_KINDS))
-    if (new RegExp(`kubectl [^|]*(?<=[ ,])(?:${names})(?=[ ,/.]|$)`).test(run)) return kind;
+function missingIn({ run, wait = '', stdout, stderr, meanwhile = [] }: Step) {
   const all = [run, wait, stdout, stderr, ...meanwhile.map((one) => one.run)].join('\n');
   return Object.entries(PARTS).find(([, form]) => form.test(all))?.[0] ?? '';
 }
@@ -71,10 +48,7 @@ export function kubectlDriver(file: Recording): Driver {
 
   const lacks = (step: Step) => {
     if (absent !== undefined) return absent.missing;
-    if (unknown !== undefined) return unknown;
-    const before = steps.slice(0, steps.indexOf(step)).map(missingIn);
-    const isUndone = (name: string) => MAKE_PODS.has(name) && LISTS_PODS.test(step.run);
-    return before.find(isUndone) ?? missingIn(step);
+    return unknown ?? missingIn(step);
   };
 
   async function play(step: Step): Promise<CaseFailure | null> {
