@@ -417,7 +417,7 @@ function groupOf(
       spans,
       edition: edition === null ? editionOf(life.last) : null,
       isSelected: selected.includes(id),
-      hasFailed: note !== 'removed' && life.last.status?.phase === 'Failed',
+      hasFailed: note !== 'removed' && (life.last as Pod).status?.phase === 'Failed',
       failureAt: failureAt !== null && failureAt < (spans[0]?.at ?? 0) ? failureAt : null,
     };
   });
