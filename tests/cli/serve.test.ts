@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
+import { connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -144,6 +146,25 @@ describe('npm run serve', () => {
     const end = live.now + 70_000_000;
     while (!live.advance(end));
     expect((await watched).text).toContain('"type":"BOOKMARK"');
+  });
+
+  test('speaks HTTP/2, under its own name only, and hears that a watch is given up', async () => {
+    const { address, certificate, token, live } = await opening();
+    const client = connect(`https://${address}`, { ca: certificate });
+    for (const [name, code] of [
+      ['example.com', 403],
+      [address, 200],
+    ] as const) {
+      const stream = client.request({
+        ':authority': name,
+        ':path': `${PODS}?watch=1`,
+        authorization: `Bearer ${token}`,
+      });
+      expect((await once(stream, 'response'))[0][':status']).toBe(code);
+      stream.close();
+    }
+    await expect.poll(() => live.deeds.at(-1)?.action.do, { timeout: 15_000 }).toBe('hangup');
+    client.destroy();
   });
 
   test('names the next free port when its own is taken', async () => {

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Http2ServerResponse } from 'node:http2';
 import { fetchYaml, parseBody } from '../../components/apiserver/sim/bodyText';
 import type { ApiResponse, ApiWatch, Method } from '../../kube/api';
 import type { KubeList, Pod, Status } from '../../kube/types';
@@ -139,7 +140,8 @@ function callerOf(
       else if (lines !== '') response.write(lines, onSent);
     },
     // As a connection ends whose other side has gone.
-    lose: () => response.destroy(),
+    lose: () =>
+      (response instanceof Http2ServerResponse ? response.stream.session : response)?.destroy(),
   };
 }
 

@@ -1,5 +1,5 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { createServer as createSecureServer } from 'node:https';
+import { createSecureServer } from 'node:http2';
 import { createServer as createPort, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
@@ -61,7 +61,9 @@ export async function createDoor(parts: Parts): Promise<Door> {
       },
     ],
   });
-  const secure = createSecureServer({ key, cert }, listener);
+  // HTTP/2, as the real one: over HTTP/1.1 a kubectl whose --timeout ends a watch now and then logs that it failed.
+  const secure = createSecureServer({ key, cert, allowHTTP1: true });
+  secure.on('request', listener);
   const sockets = new Set<Socket>();
   const port = createPort((socket) => {
     sockets.add(socket);
@@ -131,7 +133,8 @@ function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: 
 }
 
 function isOwnHost({ headers, socket }: IncomingMessage): boolean {
-  return [ADDRESS, 'localhost'].some((name) => headers.host === `${name}:${socket.localPort}`);
+  const host = headers[':authority'] ?? headers.host;
+  return [ADDRESS, 'localhost'].some((name) => host === `${name}:${socket.localPort}`);
 }
 
 function listen(server: Server, port: number): Promise<number | null> {
