@@ -81,6 +81,27 @@ describe('an API server', () => {
     expect(messageOf(cluster.ask('GET', `${pods}/ghost`))).toBe('404 pods "ghost" not found');
   });
 
+  it('completes the status of a pod as 1.34.3 does', () => {
+    const cluster = quiet();
+    cluster.create(pods, web);
+    const written = (status: object) =>
+      (cluster.ask('PUT', `${pods}/web/status`, { ...web, status }).body as Pod).status;
+    const [podIP, podIPs] = ['10.0.0.1', [{ ip: '10.0.0.1' }]];
+    for (const given of [{ podIP }, { podIPs }, { podIP, podIPs: [{ ip: '10.0.0.2' }] }])
+      expect(written(given)).toMatchObject({ podIP, podIPs });
+    expect(written({ containerStatuses: [{ name: 'app' }] }).containerStatuses).toEqual([
+      {
+        name: 'app',
+        image: '',
+        imageID: '',
+        lastState: {},
+        ready: false,
+        restartCount: 0,
+        state: {},
+      },
+    ]);
+  });
+
   it('founds the namespaces and the service that every cluster has', () => {
     const cluster = quiet();
     const names = cluster.stored('/registry/namespaces/').map(({ metadata }) => metadata.name);

@@ -40,6 +40,8 @@ export interface Kind extends Resource {
   readonly name: NameRule;
   /** Fills in what a manifest leaves out. */
   readonly defaulted: (object: KubeObject, release?: Release) => KubeObject;
+  /** The same for what is written to its `status`. */
+  readonly statusDefaulted?: (object: KubeObject) => KubeObject;
   /** What may not be set at creation goes, and what only the server knows comes. */
   readonly created: (object: KubeObject) => KubeObject;
   /** The same at an update: what is not this endpoint's stays as it was. */

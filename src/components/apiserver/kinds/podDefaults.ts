@@ -1,4 +1,4 @@
-import type { Container, PodSpec, PodTemplate, Probe } from '../../../kube/types';
+import type { Container, PodSpec, PodStatus, PodTemplate, Probe } from '../../../kube/types';
 
 /**
  * What a pod's specification says where its manifest says nothing (pkg/apis/core/v1/defaults.go). Whatever has all
@@ -94,6 +94,28 @@ export function podDefaults(spec: PodSpec): PodSpec {
     containers: mapped(whole.containers, container),
     initContainers: mapped(whole.initContainers, container),
   } as Partial<PodSpec>);
+}
+
+/** Fields that Go writes even when they are empty. */
+const REPORTED = {
+  state: {},
+  lastState: {},
+  ready: false,
+  restartCount: 0,
+  image: '',
+  imageID: '',
+};
+
+/** Either field of the address makes the other; where they differ the older counts (apis/core/v1/conversion.go). */
+export function statusDefaults(status: PodStatus): PodStatus {
+  const first = status.podIPs?.[0]?.ip;
+  const ip = status.podIP || first;
+  return replaced(status, {
+    podIP: ip,
+    podIPs: ip === first ? status.podIPs : [{ ip }],
+    containerStatuses: mapped(status.containerStatuses, (one) => filled(one, REPORTED)),
+    initContainerStatuses: mapped(status.initContainerStatuses, (one) => filled(one, REPORTED)),
+  } as Partial<PodStatus>);
 }
 
 export function templateDefaults(template: PodTemplate): PodTemplate {

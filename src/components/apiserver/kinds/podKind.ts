@@ -12,7 +12,7 @@ import type {
 import { type Causes, FINE, forbiddenField, invalidValue } from './causes';
 import { hasOtherSpec, kind, withField, withStatusOf } from './kind';
 import { podColumns } from './podColumns';
-import { podDefaults } from './podDefaults';
+import { podDefaults, statusDefaults } from './podDefaults';
 import { specCauses } from './podRules';
 import { nameWarnings, podWarnings } from './podWarnings';
 
@@ -35,6 +35,8 @@ export const podKind = kind({
       isNegative ? { ...spec, terminationGracePeriodSeconds: 1 } : spec,
     );
   },
+  statusDefaulted: (object) =>
+    withField(object, 'status', statusDefaults((object as Pod).status ?? {})),
   created: (object) => {
     const spec = withOwnLabels(object as Pod);
     return withField(withField(object, 'spec', spec), 'status', {

@@ -269,7 +269,9 @@ function admitted(
 ) {
   const { kind, info, paused } = from;
   const object =
-    info.subresource === '' ? (kind as Kind).defaulted(asked, turn.state.release) : asked;
+    info.subresource === ''
+      ? (kind as Kind).defaulted(asked, turn.state.release)
+      : (info.subresource === 'status' && kind?.statusDefaulted?.(asked)) || asked;
   const mutations = [{ by: 'request', object: asked }];
   const flight = paused === null ? mutatedBy({ ...from, mutations }, 'defaults', object) : from;
   const result = mutate(turn, flight, { object, before });
