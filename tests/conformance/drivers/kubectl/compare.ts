@@ -13,6 +13,8 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
   [/\w{3} \w{3} +\d+ [\d:]{8} \d{4}/g, 'TIME'],
   // Which patch of kubectl is installed says nothing of the server.
   [/^(Client Version: v\d+\.\d+)\.\d+$/gm, '$1'],
+  // `helm list` prints its own clock's nanoseconds without the last zeros: one time in ten the column is narrower.
+  [/^(NAME *\tNAMESPACE *\tREVISION\tUPDATED) +/gm, '$1'],
   [/modifiedAt=\d+/g, 'modifiedAt=N'],
   [/\b[0-9a-f]{64}\b/g, 'SHA'],
   [/(resourceVersion"?: |version to be \d+, was )"?\d+"?/g, '$1RV'],
@@ -93,8 +95,9 @@ function told(text: string, manner: Manner): string {
       return [...new Set(plain(text).split('\n'))].join('\n');
     // Pods are evicted side by side, and on which of several nodes one stands is drawn. Limits come out of a Go map.
     case 'unordered':
-      // kubectl keeps the reasons of a refusal in a map.
+      // kubectl keeps the reasons of a refusal in a map, and its warnings too (drain/filters.go).
       return plain(text)
+        .replace(/(?<=^Warning: ).*/gm, (all) => all.split('; ').sort().join('; '))
         .replace(/(?<=due to error: \[).*(?=\])/g, (all) =>
           all
             .split(/, (?=cannot)/)

@@ -15,8 +15,9 @@ const PARTS: Readonly<Record<string, RegExp>> = {
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
 
-/** The script of a recording kept quiet where a kubelet speaks: of containers, in a node's conditions. */
-const NO_KUBELET = /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n/;
+/** The script of a recording kept quiet where a kubelet speaks: of containers, of an image's digest, in a node's conditions. */
+const NO_KUBELET =
+  /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n| imageID: x\n/;
 
 /** What a step needs that is not there; '' = nothing. */
 function missingIn({ run, wait = '', stdout, stderr, meanwhile = [] }: Step) {

@@ -35,7 +35,7 @@ const NODE_INFO = {
 
 /**
  * Plays the nodes as the recordings' README says that a script did, through the API alone. It takes the kubelets' place
- * only where a recording shows that there were none: they report events, and say more of their nodes.
+ * only where a recording shows that there were none: they report events, and say more of their nodes and pods.
  */
 export class NodeScript {
   /** When each thing is to be done; never again, once it is. */
@@ -71,7 +71,8 @@ export class NodeScript {
       this.send('PATCH', `${leases}/${name}`, { spec });
   }
 
-  private playPod({ metadata, spec }: Pod, time: string): void {
+  private playPod(pod: Pod, time: string): void {
+    const { metadata, spec } = pod;
     const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
     if (metadata.deletionTimestamp !== undefined) {
       if (this.isDue(`${metadata.uid} stops`, SECOND))
@@ -80,22 +81,31 @@ export class NodeScript {
     }
     if (!this.isDue(`${metadata.uid} starts`, SECOND)) return;
     this.addresses += 1;
-    const running = {
-      ready: true,
-      started: true,
+    // The only command that ends, in the recordings that are played here.
+    const isOver = spec.containers.every(({ command }) => command?.join(' ') === 'true');
+    const readiness = isOver ? { status: 'False', reason: 'PodCompleted' } : { status: 'True' };
+    const container = {
+      imageID: 'x',
+      ready: !isOver,
+      started: !isOver,
       restartCount: 0,
-      state: { running: { startedAt: time } },
+      state: isOver
+        ? { terminated: { exitCode: 0, reason: 'Completed', startedAt: time, finishedAt: time } }
+        : { running: { startedAt: time } },
     };
+    const conditions = [
+      { type: 'PodReadyToStartContainers', status: 'True' },
+      { type: 'Initialized', status: 'True' },
+      { type: 'Ready', ...readiness },
+      { type: 'ContainersReady', ...readiness },
+    ].map((one) => ({ ...one, lastTransitionTime: time }));
     const status = {
-      phase: 'Running',
+      phase: isOver ? 'Succeeded' : 'Running',
+      hostIP: '127.0.0.1',
       podIP: `10.244.0.${this.addresses}`,
       startTime: time,
-      conditions: ['Initialized', 'Ready', 'ContainersReady'].map((type) => ({
-        type,
-        status: 'True',
-        lastTransitionTime: time,
-      })),
-      containerStatuses: spec.containers.map(({ name, image }) => ({ name, image, ...running })),
+      conditions: [...(pod.status.conditions ?? []), ...conditions],
+      containerStatuses: spec.containers.map(({ name, image }) => ({ name, image, ...container })),
     };
     this.send('PATCH', `${path}/status`, { status });
   }
