@@ -55,6 +55,8 @@ const VISITS = [
     test: /src\/ui\/(?![wW]hy|card|asking|axis)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|components\/(?:explanation|kubelet\/types)\.ts$/,
     priority: 3,
   },
+  // Figures read quantities too, and would fetch all verbs for it.
+  { name: 'quantity', test: /src\/kube\/quantity\.ts$/, priority: 2.6 },
   // Home and a lesson that is only watched do nothing to a run.
   { name: 'verbs', test: /src\/scenario\/packing\.ts$/, priority: 2.5 },
   { name: 'library-virtual', test: /node_modules\/@tanstack\//, priority: 2.5 },
