@@ -1,8 +1,6 @@
 import type { SimEvent } from '../../kernel/types';
-import { isLeading } from '../../kube/client/leaderElection';
 import type { Described, Seen } from '../contract';
 import { describeApi, flightOfApi } from '../kubeTalk';
-import type { ControllersState, ControllersView } from './types';
 
 export const controllersSeen: Seen = { kinds: ['controllers'], describe, flight: flightOfApi };
 
@@ -78,35 +76,4 @@ function describe(event: SimEvent): Described {
     return { lane: 'controllers', shape, label: words(note.data, note.about), visible: true };
   }
   return describeApi(event, 'controllers');
-}
-
-const views = new WeakMap<ControllersState, ControllersView>();
-
-export function viewControllers(id: string, state: ControllersState): ControllersView {
-  const known = views.get(state);
-  if (known !== undefined) return known;
-  const { name, status, controllers, connection } = state;
-  const view: ControllersView = {
-    kind: 'controllers',
-    id,
-    line: state.line,
-    failure: state.failure?.why ?? '',
-    name,
-    status,
-    isLeading: isLeading(state),
-    controllers: Object.entries(controllers).map(([name, { queue, workers }]) => ({
-      name,
-      waiting: queue.waiting,
-      delayed: queue.delayed,
-      workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
-    })),
-    caches: Object.entries(connection.informers).map(([name, { objects, version, heardAt }]) => ({
-      name,
-      objects: objects.size,
-      version,
-      heardAt,
-    })),
-  };
-  views.set(state, view);
-  return view;
 }

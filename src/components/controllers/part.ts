@@ -1,14 +1,13 @@
 import type { Component } from '../../kernel/types';
 import { connect } from '../../kube/client/apiClient';
-import { candidate } from '../../kube/client/leaderElection';
+import { candidate, isLeading } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { flagsOf, type ManagerFlags } from './managerFlags';
-import { viewControllers } from './observe';
 import { controllersProcess } from './sim/manager';
 import { asStaticPod } from './sim/staticPod';
-import type { ControllersState } from './types';
+import type { ControllersState, ControllersView } from './types';
 
 const manager = asStaticPod(controllersProcess);
 
@@ -68,4 +67,35 @@ function stateOf(name: string, kube: KubeSpec, seed: number): ControllersState {
     controlled: {},
     controllers: {},
   };
+}
+
+const views = new WeakMap<ControllersState, ControllersView>();
+
+function viewControllers(id: string, state: ControllersState): ControllersView {
+  const known = views.get(state);
+  if (known !== undefined) return known;
+  const { name, status, controllers, connection } = state;
+  const view: ControllersView = {
+    kind: 'controllers',
+    id,
+    line: state.line,
+    failure: state.failure?.why ?? '',
+    name,
+    status,
+    isLeading: isLeading(state),
+    controllers: Object.entries(controllers).map(([name, { queue, workers }]) => ({
+      name,
+      waiting: queue.waiting,
+      delayed: queue.delayed,
+      workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
+    })),
+    caches: Object.entries(connection.informers).map(([name, { objects, version, heardAt }]) => ({
+      name,
+      objects: objects.size,
+      version,
+      heardAt,
+    })),
+  };
+  views.set(state, view);
+  return view;
 }

@@ -2,17 +2,23 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { connect } from '../../kube/client/apiClient';
-import { candidate } from '../../kube/client/leaderElection';
+import { candidate, isLeading } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { Refused, SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
-import { viewScheduler } from './observe';
-import { type Configuration, schedulerNameOf } from './schedulerConfig';
+import { type Configuration, schedulerNameOf, strategyOf } from './schedulerConfig';
 import { NO_NODES } from './sim/nodeCache';
 import { compiled, fetchCel } from './sim/plugins/expression';
 import { schedulerProcess } from './sim/scheduler';
 import { NO_PODS } from './sim/schedulingQueue';
-import type { NodeScore, PluginScore, SchedulerState } from './types';
+import type {
+  NodeScore,
+  PluginScore,
+  QueuedPod,
+  QueuedPodView,
+  SchedulerState,
+  SchedulerView,
+} from './types';
 
 /** kube-scheduler, as the simulation knows it. */
 export const scheduler: SimPart = {
@@ -101,5 +107,55 @@ function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
     draws: 0,
     worksSince: null,
     flushAt: null,
+  };
+}
+
+const views = new WeakMap<SchedulerState, SchedulerView>();
+
+function viewScheduler(id: string, state: SchedulerState): SchedulerView {
+  const known = views.get(state);
+  if (known !== undefined) return known;
+  const { name, status, cycle, queue, bindings } = state;
+  const view: SchedulerView = {
+    kind: 'scheduler',
+    id,
+    name,
+    status,
+    isLeading: isLeading(state),
+    configuration: state.file,
+    strategies: Object.fromEntries(
+      state.file.profiles.map((one) => [schedulerNameOf(one), strategyOf(one).type]),
+    ),
+    cycle:
+      cycle === null
+        ? null
+        : {
+            pod: idOf(cycle.queued),
+            phase: String(cycle.chart.value),
+            since: cycle.startedAt,
+          },
+    queue: Object.values(queue.order).flatMap((order) =>
+      // The order names nobody else.
+      [...order.values()].map((key) => viewQueued(queue.pods.get(key) as QueuedPod)),
+    ),
+    bindings: [...bindings.values()].map(({ queued, node }) => ({ pod: idOf(queued), node })),
+  };
+  views.set(state, view);
+  return view;
+}
+
+function idOf({ pod: { metadata } }: Pick<QueuedPod, 'pod'>): string {
+  return `pod/${metadata.namespace}/${metadata.name}`;
+}
+
+function viewQueued(queued: QueuedPod): QueuedPodView {
+  const { part, attempts, last, gate, backoffEnd } = queued;
+  const isTimed = part === 'backoffQ' || part === 'errorBackoffQ';
+  return {
+    pod: idOf(queued),
+    part,
+    attempts,
+    until: isTimed ? backoffEnd : null,
+    message: gate?.reasons.join(', ') ?? last?.message ?? '',
   };
 }
