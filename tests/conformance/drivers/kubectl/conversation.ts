@@ -185,6 +185,8 @@ export class Conversation {
         HOME: home,
         KUBECONFIG: join(home, 'config'),
         TZ: 'UTC',
+        // At a --timeout kubectl's watch races with the word to stop it, and logs a failure if another thread lets it win.
+        GOMAXPROCS: '1',
       },
       // Ends with all that it has started.
       detached: true,
