@@ -12,6 +12,7 @@ import type { Io } from './io';
 import { processIo } from './io';
 
 const SHIPPED = new URL('../../public/scenarios/', import.meta.url);
+const EXAMPLES = new URL('../examples/', SHIPPED);
 
 type Loaded =
   | {
@@ -44,19 +45,19 @@ export async function loadInput(
 }
 
 function fromId(id: string, overrides: Overrides): Loaded {
-  const known = shippedIds();
+  const known = [...shippedIds(), ...shippedIds(EXAMPLES)];
   if (!known.includes(id))
     return {
       errors: [`there is no file and no shipped scenario "${id}"; ${suggestion(id, known)}`],
     };
-  const file = new URL(`${id}.yaml`, SHIPPED);
+  const file = new URL(`${id}.yaml`, shippedIds().includes(id) ? SHIPPED : EXAMPLES);
   const loaded = fromText(readFileSync(file, 'utf8'), `${id}.yaml`, overrides);
   return 'errors' in loaded ? loaded : { ...loaded, route: { kind: 'scenario', id } };
 }
 
 /** Ids of the scenarios that come with Orrery. */
-export function shippedIds(): string[] {
-  return readdirSync(SHIPPED)
+export function shippedIds(folder = SHIPPED): string[] {
+  return readdirSync(folder)
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => file.slice(0, -'.yaml'.length))
     .sort();

@@ -32,6 +32,8 @@ export interface LinkView {
   /** Id of the request in the pipeline, and the `--flag=value` that it is compared under. */
   readonly request?: string;
   readonly option?: string;
+  /** Id of the workload that is drawn, where the focus does not lead to it. */
+  readonly workload?: string;
   readonly focus?: string;
   readonly lang?: 'en' | 'ko';
   readonly theme?: 'light' | 'dark' | 'projector';
@@ -78,6 +80,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('tab', view.tab);
   add('req', view.request);
   add('with', view.option);
+  add('of', view.workload);
   add('f', view.focus);
   add('lang', view.lang);
   add('theme', view.theme);
@@ -222,9 +225,14 @@ const FIELDS: Readonly<Record<string, Field>> = {
     read: (text) => (text.startsWith('--') ? text : null),
     help: 'write --flag=value',
   },
+  of: {
+    name: 'workload',
+    read: (text) => (/^[a-z]+(?:\/[\w.-]+){2}$/.test(text) ? text : null),
+    help: 'write deployment/default/web',
+  },
   f: {
     name: 'focus',
-    read: (text) => (/^[a-z]+(?:\/[\w#-]+){0,6}$/.test(text) ? text : null),
+    read: (text) => (/^[a-z]+(?:\/[\w#.-]+){0,6}$/.test(text) ? text : null),
     help: 'write an entity such as etcd/e1',
   },
   lang: { name: 'lang', read: oneOf(['en', 'ko']), help: 'write en or ko' },

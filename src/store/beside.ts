@@ -34,17 +34,6 @@ export function differing(
   return ids;
 }
 
-/** Pods that both sides have, on different nodes; '' = on none. */
-export function placedApart(one: Objects, other: Objects) {
-  return [...one.values()].flatMap((pod) => {
-    if (pod.kind !== 'pod') return [];
-    const twin = other.get(pod.id);
-    return twin?.kind === 'pod' && twin.node !== pod.node
-      ? [{ pod: pod.name, here: pod.node, there: twin.node }]
-      : [];
-  });
-}
-
 /** What of an object is worth a mark: what it knows and is, not when its next timer rings. */
 function told(object: ViewObject | undefined): unknown {
   if (object?.kind !== 'member') return object;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buttonsOf, tellDone } from '../../src/app/acting/branchTexts';
+import { differences } from '../../src/app/acting/differences';
 import { linkOf } from '../../src/app/sharing/address';
 import { entriesOf, matching } from '../../src/app/shell/entries';
 import { type Entry, type Hands, search } from '../../src/app/shell/entry';
@@ -11,7 +12,6 @@ import {
   isPrinting,
   keyRows,
 } from '../../src/app/shell/keymap';
-import { placedApart } from '../../src/store/beside';
 import { currentBranch } from '../../src/store/branches';
 import { namedPanels } from '../../src/store/shownPanels';
 import { select } from '../../src/store/store';
@@ -311,7 +311,7 @@ it('leads from the scheduler’s words to a tab of its board, where a challenge 
   const before = store.getState().instant.objects;
   session.step({ at: 25e6 });
   await session.settled();
-  expect(placedApart(before, store.getState().instant.objects)).toEqual([
-    { pod: 'model', here: 'node-2', there: 'node-1' },
+  expect(differences(before, store.getState().instant.objects, 'en')).toEqual([
+    { what: 'Pod model', here: 'node-2', there: 'node-1' },
   ]);
 });

@@ -8,6 +8,7 @@ import { formatLink, parseLink } from '../../src/link/link';
 import { parseScenario } from '../../src/scenario/yaml';
 import { createOrreryStore } from '../../src/store/store';
 import { lessonAnswer, tenEvents } from './fixturePlayer';
+import { stage } from './support/stage';
 
 const path = 'public/scenarios/minority-leader.yaml';
 const parsed = parseScenario(readFileSync(path, 'utf8'));
@@ -124,6 +125,16 @@ describe('the link of a moment', () => {
     expect(await formatLink(await linkOf(store.getState()))).toBe(
       '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e1&lang=ko&theme=projector',
     );
+  });
+
+  it('names the drawn workload where the selection does not', async () => {
+    const hash = '#/s/score?t=1s&p=workload&of=job/default/a.b&f=node/a.b';
+    const { store } = await stage(hash, 'score');
+    expect((await linkOf(store.getState())).view.workload).toBe('job/default/a.b');
+    const before = momentName(store.getState());
+    store.setState({ workload: 'job/default/c' });
+    expect(momentName(store.getState())).not.toBe(before);
+    expect((await parseLink(hash)).problems).toEqual([]);
   });
 
   it('does not exist while the run plays', async () => {

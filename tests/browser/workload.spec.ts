@@ -7,7 +7,7 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   page,
 }) => {
   const document = {
-    ...parse(readFileSync('docs/workloads.yaml', 'utf8')),
+    ...parse(readFileSync('public/examples/workloads.yaml', 'utf8')),
     until: '8s',
     poster: '7s',
     timeline: [],
@@ -63,4 +63,11 @@ test('an image that is taken to exist raises no alarm', async ({ page }) => {
   };
   await open(page, await formatLink({ route: { kind: 'custom', document }, view: { lang: 'en' } }));
   await expect(page.locator('[data-notice=doubts]')).toHaveText(/^What this run assumes.*"pg:1"/);
+});
+
+test('home leads to the example', async ({ page }) => {
+  await open(page, '#/?lang=en');
+  const link = await page.getByRole('link', { name: 'Stuck workloads' }).getAttribute('href');
+  await open(page, `${link}?t=4s&of=statefulset/default/db`);
+  await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
 });

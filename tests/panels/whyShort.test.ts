@@ -1,14 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { differences } from '../../src/app/acting/differences';
+import { viewObjects } from '../../src/components/apiserver/objects';
 import { workloadCourse } from '../../src/components/controllers/course';
 import { layoutCourse, scalingRows } from '../../src/components/controllers/page/courseLayout';
 import { headlineOf, sentenceOf, texts } from '../../src/components/controllers/page/courseTexts';
 import { whyShort } from '../../src/components/controllers/workloads';
 import { readDocument } from '../../src/scenario/read';
+import { Objects } from '../../src/store/shownObjects';
 import { told } from '../scenario/shipped';
 
-const EXAMPLE = parse(readFileSync('docs/workloads.yaml', 'utf8'));
+const EXAMPLE = parse(readFileSync('public/examples/workloads.yaml', 'utf8'));
 
 /** Workloads are named `job/migrate`. */
 function run(changes: object) {
@@ -24,6 +27,7 @@ function run(changes: object) {
     whyShort(moment(at), { id: idOf(name) }) ?? expect.fail(`no ${name}`);
   return {
     why,
+    objects: (at: number) => Objects.of([...viewObjects(moment(at).world)]),
     course: (name: string, at: number) =>
       workloadCourse(moment(at), { ids: [idOf(name)] }) ?? expect.fail('no workload'),
     /** All words of the drawing. */
@@ -57,8 +61,8 @@ function sumsOf({ sums }: ReturnType<ReturnType<typeof run>['course']>) {
   return Object.fromEntries(sums.flatMap(({ lines }) => lines));
 }
 
-describe('the example of the docs', () => {
-  const { check, why, course, drawn } = run({});
+describe('the shipped example', () => {
+  const { check, why, course, drawn, objects } = run({});
 
   // biome-ignore format: a table
   test.each([
@@ -72,6 +76,19 @@ describe('the example of the docs', () => {
     ['job/migrate', 69, 'backOff', 'Pod', 'status.failed: 3'],
     ['cronjob/report', 45, 'notDue', '', '* * * * *'],
   ])('%s at %d s: %s', check);
+
+  test('only a count that is off is asked about', () => {
+    expect([19, 69].map((at) => texts.en.why(why('deployment/web', at)))).toEqual([
+      'Is anything missing?',
+      'Why 3/4?',
+    ]);
+  });
+
+  test('a comparison begins with workloads, and leaves out the pods that they count', () => {
+    const found = differences(objects(19), objects(22), 'en');
+    expect(found.slice(0, 3)).toContainEqual({ what: 'Deployment web', here: '4/4', there: '3/4' });
+    expect(found.filter(({ what, here }) => what.startsWith('Pod') && here === 'none')).toEqual([]);
+  });
 
   test('the sentence names the rule and its cause', () => {
     expect(sentenceOf(why('statefulset/db', 69), texts.en)).toBe(
@@ -339,6 +356,10 @@ describe('further causes', () => {
     expect(
       why('deployment/late', 24).links.map(({ since }) => Math.floor((since?.at ?? 0) / 1e6)),
     ).toEqual([23, 22]);
+  });
+
+  test('where all are ready, the question is about the update', () => {
+    expect(why('statefulset/canary', 21)).toMatchObject({ gist: '2/2', question: 'update' });
   });
 
   test('a partition keeps the lower ordinals', () => {

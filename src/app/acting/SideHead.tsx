@@ -1,11 +1,12 @@
 import type { EventView } from '../../components/contract';
-import { type Beside, placedApart } from '../../store/beside';
+import type { Beside } from '../../store/beside';
 import type { Branch } from '../../store/branches';
 import { horizonOf } from '../../store/store';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { goTo } from '../inspector/walking';
 import { buttonsOf, byLetter, texts, titleOf, wordsOf } from './branchTexts';
+import { differences } from './differences';
 
 interface SideHeadProps {
   readonly branch: Branch;
@@ -80,15 +81,16 @@ export function WhatChanged({
   const names = [...unlike].flatMap((id) =>
     id.includes('/') ? [id.slice(id.indexOf('/') + 1)] : [],
   );
-  // Where pods went says more than the first events that differ, which are mostly about leases.
-  const placed = useOrreryState(({ instant }) => {
-    const all = placedApart(instant.objects, objects);
+  // In Kubernetes this says more than the first events that differ, which are mostly about leases.
+  const gist = useOrreryState(({ instant, run }) => {
+    if (run?.input.scenario.cluster.kube == null) return '';
+    const all = differences(instant.objects, objects, lang);
     const told = all
       .slice(0, 2)
-      .map(({ pod, here, there }) =>
-        words.placed(pod, `${here || 'Pending'} (${current}), ${there || 'Pending'} (${name})`),
-      );
-    return [...told, ...(all.length > 2 ? [words.morePlaced(all.length - 2)] : [])].join(' ');
+      .map(({ what, here, there }) => `${what}: ${here} (${current}), ${there} (${name}).`);
+    return (
+      [...told, ...(all.length > 2 ? [words.more(all.length - 2)] : [])].join(' ') || words.alike
+    );
   });
   // What an open question hides stays hidden here too.
   const isHidden = divergence !== null && horizon !== null && parting > horizon;
@@ -106,11 +108,11 @@ export function WhatChanged({
           ? words.same
           : isHidden
             ? words.hidden
-            : placed !== ''
-              ? `${placed} ${words.partAt(printTime(parting))}`
+            : gist !== ''
+              ? `${gist} ${words.partAt(printTime(parting))}`
               : `${words.partAt(printTime(parting))} ${names.length === 0 ? words.agree : words.differs(names.join(', '))}`}
       </p>
-      {divergence !== null && !isHidden && placed === '' && (
+      {divergence !== null && !isHidden && gist === '' && (
         <ul>
           <First
             branch={current}

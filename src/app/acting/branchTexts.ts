@@ -28,8 +28,12 @@ interface BranchTexts {
   readonly onlyOne: string;
   readonly split: string;
   readonly beside: string;
-  readonly placed: (pod: string, places: string) => string;
-  readonly morePlaced: (count: number) => string;
+  readonly pod: string;
+  readonly node: string;
+  readonly absent: string;
+  readonly statuses: Readonly<Record<string, string>>;
+  readonly alike: string;
+  readonly more: (count: number) => string;
   readonly changed: string;
   readonly same: string;
   readonly hidden: string;
@@ -63,8 +67,12 @@ const en: BranchTexts = {
     'There is nothing to compare yet. Act on the cluster: the future that you leave stays here.',
   split: 'Two branches side by side',
   beside: 'Branch beside',
-  placed: (pod, places) => `Pod ${pod}: ${places}.`,
-  morePlaced: (count) => `And ${count} more.`,
+  pod: 'Pod',
+  node: 'Node',
+  absent: 'none',
+  statuses: { running: 'running', stopped: 'stopped', paused: 'paused' },
+  alike: 'At this moment as many pods and nodes are ready in both.',
+  more: (count) => `And ${count} more.`,
   changed: 'What changed?',
   same: 'The same so far: up to the end of the run both branches go the same way.',
   hidden: 'The two part behind the open question.',
@@ -97,8 +105,12 @@ const ko: BranchTexts = {
   onlyOne: '아직 비교할 것이 없어요. 클러스터에 무언가 해 보면, 떠나온 미래가 여기 남아요.',
   split: '나란한 두 갈래',
   beside: '옆에 둘 갈래',
-  placed: (pod, places) => `파드 ${pod}: ${places}.`,
-  morePlaced: (count) => `그 밖에 ${count}개.`,
+  pod: '파드',
+  node: '노드',
+  absent: '없음',
+  statuses: { running: '실행 중', stopped: '중지', paused: '일시 정지' },
+  alike: '이 순간에는 준비된 파드와 노드의 수가 양쪽에서 같아요.',
+  more: (count) => `그 밖에 ${count}개.`,
   changed: '무엇이 달라졌나요?',
   same: '아직 같아요. 실행이 끝날 때까지 두 갈래가 같은 길을 가요.',
   hidden: '두 갈래는 열린 질문 뒤에서 갈라져요.',

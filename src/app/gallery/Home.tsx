@@ -50,13 +50,17 @@ function Path({ entries }: { readonly entries: readonly CatalogueEntry[] }) {
         {chapter !== undefined ? (
           <ChapterView key={chapter.id} chapter={chapter} />
         ) : shown === 'note' ? (
-          <NoteView entries={entries} chapters={chapters} />
+          <NoteView entries={entries.filter(({ isExample }) => !isExample)} chapters={chapters} />
         ) : (
           <Beginning entries={all} next={next} />
         )}
       </main>
       <Chapters chapters={chapters} next={next} shown={chapter?.id ?? null} onShow={show} />
-      <Jumps isNote={shown === 'note'} onNote={() => show('note')} />
+      <Jumps
+        examples={entries.filter(({ isExample }) => isExample)}
+        isNote={shown === 'note'}
+        onNote={() => show('note')}
+      />
     </>
   );
 }
@@ -106,7 +110,15 @@ function Beginning({
 }
 
 /** Other doors; only what leads somewhere. */
-function Jumps({ isNote, onNote }: { readonly isNote: boolean; readonly onNote: () => void }) {
+function Jumps({
+  examples,
+  isNote,
+  onNote,
+}: {
+  readonly examples: readonly CatalogueEntry[];
+  readonly isNote: boolean;
+  readonly onNote: () => void;
+}) {
   const say = useHomeSay();
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -116,6 +128,11 @@ function Jumps({ isNote, onNote }: { readonly isNote: boolean; readonly onNote: 
       <a className="btn" href={PENDING.link}>
         {PENDING.title[lang]}
       </a>
+      {examples.map(({ id, title, summary }) => (
+        <a key={id} className="btn" href={`#/s/${id}`} title={summary[lang]}>
+          {title[lang]}
+        </a>
+      ))}
       <button
         type="button"
         className="btn"

@@ -61,6 +61,8 @@ export interface CatalogueEntry extends Pick<Scenario, 'id' | 'title' | 'summary
   readonly notes: readonly string[];
   /** Without them it opens in Explore. */
   readonly hasScenes: boolean;
+  /** A cluster to play with: it has no lesson and is on no path. */
+  readonly isExample?: boolean;
 }
 
 /** What somebody sees of a lesson before it begins: a real instant of its own run, drawn while the page is built. */

@@ -50,6 +50,8 @@ export interface Session extends LessonSteps, Branching {
 }
 
 export interface Opening {
+  /** The one that is drawn; absent = the selection says it. */
+  readonly workload?: string | undefined;
   readonly input: RunInput;
   readonly forest: Forest;
   readonly bookmarks: readonly Bookmark[];
@@ -190,7 +192,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     const branches = branchesOf(forest.list, forest.current);
     await show(next.input, branches, next.moment, {
       selection,
-      workload: '',
+      workload: next.workload ?? '',
       branches,
       beside: null,
       guesses: {},

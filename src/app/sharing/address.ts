@@ -5,6 +5,7 @@ import { ownBranches } from '../../store/branches';
 import type { Mismatch } from '../../store/place';
 import { nextPlayback } from '../../store/playback';
 import { nameOfSelection } from '../../store/selection';
+import { workloadOf } from '../../store/selectors';
 import { shownPanels } from '../../store/shownPanels';
 import { type State, type Store, select } from '../../store/store';
 import { nothingOpen } from '../../store/view';
@@ -102,6 +103,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
     if (opening === null) session.close();
     else if (isSameRun) {
       select(store, opening.selection);
+      if (opening.workload) store.setState({ workload: opening.workload });
       session.step(opening.moment);
       await session.settled();
     } else await session.open(opening);
@@ -287,6 +289,7 @@ export async function linkOf(state: State): Promise<Link> {
       view: { ...always, ...(place.step > 0 && { step: place.step + 1 }) },
     };
   const focus = nameOfSelection(selection);
+  const workload = keptWorkload(state);
   // Standing right behind an event, its number says exactly where; between events only the time does.
   const isBehindEvent = instant.event?.at === instant.at;
   return {
@@ -301,6 +304,7 @@ export async function linkOf(state: State): Promise<Link> {
       ...(view.tab !== '' && { tab: view.tab }),
       ...(view.request !== '' && { request: view.request }),
       ...(view.option !== '' && { option: view.option }),
+      ...(workload !== '' && { workload }),
       ...(focus !== null && { focus }),
       ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
       ...(view.free && { free: true as const }),
@@ -311,6 +315,12 @@ export async function linkOf(state: State): Promise<Link> {
       }),
     },
   };
+}
+
+/** The workload that is drawn although the selection has gone elsewhere; '' = none. */
+function keptWorkload(state: State): string {
+  const isImplied = workloadOf(state.instant.objects, nameOfSelection(state.selection) ?? '');
+  return !isImplied && shownPanels(state).includes('workload') ? state.workload : '';
 }
 
 /** Branches that were grown here; the scenario's own need no mention, nor does the one that opens. */
@@ -355,6 +365,7 @@ export function momentName(state: State): string | null {
       view.tab,
       view.request,
       view.option,
+      keptWorkload(state),
     ],
     [branches.current, grown, beside?.name, marks.bookmarks, shownPanels(state)],
   ]);

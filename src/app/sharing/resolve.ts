@@ -172,7 +172,8 @@ async function stage(
       proof: proofOf(view),
       moment: momentOf(view, scenario),
       // A lesson's picture says nothing before it is asked.
-      selection: selectionOfName(view.focus ?? (isLesson ? null : scenario.focus)),
+      selection: selectionOfName(view.focus ?? (isLesson || view.workload ? null : scenario.focus)),
+      workload: view.workload,
     },
   };
 }

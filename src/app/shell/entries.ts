@@ -366,12 +366,12 @@ function branchEntries({ branches, run }: State): Entry[] {
 function scenarioEntries(entries: readonly CatalogueEntry[], current: string | null): Entry[] {
   return entries
     .filter(({ id }) => id !== current)
-    .map(({ id, title, summary, notes }) => ({
+    .map(({ id, title, summary, notes, isExample }) => ({
       id: `scenario/${id}`,
       group: 'scenarios',
       title,
       detail: summary,
-      words: `${id} ${notes.join(' ')} scenario 시나리오`,
+      words: `${id} ${notes.join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
       run: ({ follow }) => follow(`/s/${id}`),
     }));
 }

@@ -2,7 +2,7 @@ import type { EventId, Micros, Note } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
 import type { ProcessState } from '../../kube/daemon';
-import type { KubeObject, Lease, Pod } from '../../kube/types';
+import type { Deployment, KubeObject, Lease, Pod, ReplicaSet } from '../../kube/types';
 import { changesOf } from '../apiserver/apiChanges';
 import { whenSaid } from '../apiserver/inquiries';
 import { storedObjects } from '../apiserver/objects';
@@ -11,9 +11,10 @@ import type { Moment } from '../contract';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import { membersIn, newestStore } from '../etcd/members';
 import { lastNoted, runIndex } from '../noted';
-import { familyOf, idOf, makesPods, plainly } from './ownerChain';
+import { type Counted, countOf, familyOf, idOf, makesPods, plainly } from './ownerChain';
 import { gistOf, type Scope, type Shortfall, shortfallOf, type Witness } from './shortfall';
 import { controllerOf } from './sim/caches';
+import { byTemplate } from './sim/deployment/revisions';
 import { hasEnded, isReady } from './sim/pods';
 import type { ControllersState } from './types';
 
@@ -23,6 +24,8 @@ export interface WhyShort extends Omit<Shortfall, 'witnesses'> {
   readonly id: string;
   /** `0/3`; '' = it counts nothing. */
   readonly gist: string;
+  /** What there is to wonder about: during an update all may be ready, and few up to date. */
+  readonly question: 'count' | 'update' | 'wait' | 'state';
   readonly links: readonly Link[];
 }
 export interface Link {
@@ -190,7 +193,33 @@ export function whyOf(run: Run, owner: KubeObject): WhyShort {
   }
   if (why.cause === 'switchedOff' && run.leader)
     links.push(managerLink(run, run.leader, [`--controllers=${run.leader.line.controllers}`]));
-  return { ...why, id: idOf(owner), gist: gistOf(owner), links };
+  return {
+    ...why,
+    id: idOf(owner),
+    gist: gistOf(owner),
+    question: questionOf(run, owner, why.cause),
+    links,
+  };
+}
+
+function questionOf(run: Run, owner: Counted, cause: Shortfall['cause']): WhyShort['question'] {
+  if (cause === 'whole' || cause === 'complete') return 'state';
+  if (owner.kind === 'CronJob' || cause === 'deleted') return 'wait';
+  const { have, wanted } = countOf(owner);
+  if (have < wanted || cause === 'noNodes') return 'count';
+  if (isUpdating(run, owner)) return 'update';
+  return have > wanted ? 'count' : 'wait';
+}
+
+function isUpdating(run: Run, owner: Counted): boolean {
+  const { kind, status = {} } = owner;
+  if (kind === 'Deployment')
+    return byTemplate(
+      owner as Deployment,
+      run.childrenOf<ReplicaSet>(owner, 'ReplicaSet'),
+    ).old.some((set) => set.spec.replicas > 0);
+  if (kind === 'DaemonSet') return (status.updatedNumberScheduled ?? 0) < countOf(owner).wanted;
+  return status.updateRevision !== status.currentRevision;
 }
 
 export function headOf(object: KubeObject) {

@@ -19,7 +19,7 @@ export default function WhyShort({ id }: { readonly id: string }) {
   }
   return (
     <section className="why-short" data-why={why.cause}>
-      <h3>{say.why(why.gist)}</h3>
+      <h3>{say.why(why)}</h3>
       <p className="verdict">{sentenceOf(why, say)}</p>
       <ol>
         {why.links.map(({ id: to, type, name, gist, lines, since }) => (

@@ -94,9 +94,9 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
         {chooser}
         <p>
           {headlineOf(course, say)}{' '}
-          {why.cause !== 'whole' && side === 'own' && (
+          {why.question !== 'state' && side === 'own' && (
             <button type="button" onClick={explain}>
-              {say.why(why.gist)}
+              {say.why(why)}
             </button>
           )}
         </p>

@@ -7,7 +7,13 @@ import { texts as figure } from './workloadTexts';
 /** Words of "Why 0/3?" and of the workload view. A rule and a cause are two halves of one sentence. */
 export const texts = {
   en: {
-    why: (gist: string) => (gist === '' ? 'What does it wait for?' : `Why ${gist}?`),
+    why: ({ question, gist }: WhyShort) =>
+      ({
+        count: `Why ${gist}?`,
+        update: 'Why is the update not done?',
+        wait: 'What does it wait for?',
+        state: 'Is anything missing?',
+      })[question],
     goTo: (time: string, name: string) => `Go to ${time}, since when ${name} says so`,
     alike: (count: number) => `The same goes for ${count} more ${count === 1 ? 'pod' : 'pods'}.`,
     retry: (time: string) => `Next try at ${time}.`,
@@ -147,7 +153,13 @@ export const texts = {
     },
   },
   ko: {
-    why: (gist: string) => (gist === '' ? '무엇을 기다릴까요?' : `왜 ${gist}일까요?`),
+    why: ({ question, gist }: WhyShort) =>
+      ({
+        count: `왜 ${gist}일까요?`,
+        update: '왜 업데이트가 안 끝났을까요?',
+        wait: '무엇을 기다릴까요?',
+        state: '모자란 것이 있을까요?',
+      })[question],
     goTo: (time: string, name: string) => `${name}의 상태가 이렇게 된 ${time} 시점으로 가기`,
     alike: (count: number) => `다른 파드 ${count}개도 마찬가지예요.`,
     retry: (time: string) => `다음 시도는 ${time}에 해요.`,

@@ -33,6 +33,7 @@ export const ownersPicture = panel({
   least: { width: 680, height: 360 },
   half: { width: 340, height: 200 },
   insteadOf: 'cluster',
+  givesWay: true,
   figure: 'owners',
   offered: ({ kube }) => kube !== null,
   load: async () => ({ default: (await import('./OwnersFigure')).OwnersPanel }),
@@ -83,6 +84,7 @@ export const lanes = panel({
   least: { width: 680, height: 360 },
   half: { width: 340, height: 340 },
   isLong: true,
+  givesWay: true,
   insteadOf: 'cluster',
   offered: ({ kube }) => kube !== null,
   asked: {

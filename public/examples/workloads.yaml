@@ -1,9 +1,9 @@
-# Every kind of workload, most of them stuck. Open it on the page ("Open a file…") and choose one.
+# Every kind of workload, most of them stuck.
 apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: workloads
-  title: { en: Why 0/3?, ko: 왜 0/3일까요? }
+  title: { en: Stuck workloads, ko: 멈춘 워크로드 }
   summary:
     en: Choose a workload and ask why it is stuck. Roll web back, or give api more load. PageDown goes on.
     ko: 워크로드를 골라 왜 멈췄는지 살펴보세요. web을 롤백하거나 api의 부하를 늘려 보세요. PageDown을 누르면 이어져요.
