@@ -29,7 +29,6 @@ type Answers = { [Q in Everyday]: (ask: Queries[Q]['ask']) => Queries[Q]['answer
 const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
   'answer',
   'departs',
-  'diverge',
   'lesson',
   'missed',
   'timeline',
@@ -119,6 +118,7 @@ export class InProcessPlayer implements Player {
 
   async query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']> {
     const run = this.now();
+    if (name === 'diverge') await this.parted(run, ask as Queries['diverge']['ask']);
     if (WHOLE.has(name)) {
       await run.whole;
       this.expect(run);
@@ -155,6 +155,24 @@ export class InProcessPlayer implements Player {
     this.runs = null;
     this.opened += 1;
     this.shown = new Map();
+  }
+
+  /** Until two branches are seen to differ, which nothing later changes: the rest of a long run is not waited for. */
+  private async parted(run: OpenRun, ask: Queries['diverge']['ask']): Promise<void> {
+    inquiry ??= await import('./inquiry');
+    for (let due = 0; !run.isComplete; await nextTask()) {
+      this.expect(run);
+      if (run.history.length < due) continue;
+      // Each look reads the run from its start.
+      due = 2 * run.history.length;
+      const found = (await inquiry.inquire(
+        this.place(),
+        'diverge',
+        ask,
+      )) as Queries['diverge']['answer'];
+      if (found?.here?.visible && found.there?.visible) break;
+    }
+    this.expect(run);
   }
 
   /** A run that is played event by event. Where it stops, everything stands where it truly is. */

@@ -107,3 +107,25 @@ spec:
     expect(branch.length).toBe(length);
   },
 );
+
+it('a branch that wakes a cluster for hours is compared before its end is computed', async () => {
+  const asleep =
+    inputOf(`{apiVersion: orrery/v1, kind: Scenario, metadata: {name: night, title: Night}, until: 50000s,
+    cluster: {etcd: {members: 1}}, timeline: [{at: 3s, do: crash, target: e1}, {at: 49995s, do: restart, target: e1}]}`);
+  const { action } = asleep.scenario.timeline[1] ?? expect.fail('no morning');
+  const player = new InProcessPlayer();
+  let { run } = await player.open(
+    { ...asleep, actions: [{ at: 5e6, action }] },
+    { at: 'start', branch: 'B', others: { A: [] }, breaks: [] },
+    {
+      onGrown: (grown) => {
+        run = grown;
+      },
+      onRestarted: () => {},
+    },
+  );
+  const parted = await player.query('diverge', { actions: [] });
+  player.close();
+  expect(parted?.here?.at).toBeLessThan(10e6);
+  expect(run.isComplete).toBe(false);
+});

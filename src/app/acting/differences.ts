@@ -33,14 +33,6 @@ interface Standing {
   readonly isCounted?: boolean;
 }
 
-const PROGRAMS = {
-  apiserver: 'kube-apiserver',
-  scheduler: 'kube-scheduler',
-  controllers: 'kube-controller-manager',
-  kubelet: 'kubelet',
-  member: 'etcd',
-};
-
 function standingOf(one: ViewObject | undefined, lang: Lang): Standing | null {
   const words = texts[lang];
   switch (one?.kind) {
@@ -77,7 +69,7 @@ function standingOf(one: ViewObject | undefined, lang: Lang): Standing | null {
     case 'kubelet':
     case 'member':
       return {
-        what: `${PROGRAMS[one.kind]} ${one.name}`,
+        what: `${one.kind === 'member' ? 'etcd ' : one.kind === 'kubelet' ? 'kubelet ' : ''}${one.name}`,
         rank: 2,
         facts: [words.statuses[one.status] ?? one.status],
       };

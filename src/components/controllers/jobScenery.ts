@@ -1,9 +1,11 @@
+import type { Note, SimEvent } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { type BatchJob, type CronJob, endOf } from '../../kube/jobs';
 import type { KubeEvent, KubeObject, Pod } from '../../kube/types';
 import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
+import { runIndex } from '../noted';
 import { controllerOf } from './sim/caches';
 import { calendarOf, secondsOf } from './sim/cronjob/calendar';
 
@@ -113,6 +115,15 @@ function workOf(owner: KubeObject, objects: readonly KubeObject[], now: number):
   };
 }
 
+/** Asked for with every frame, and a night with the machines on has hundreds of thousands of events. */
+const startsOf = runIndex(
+  () => [] as (Pick<SimEvent, 'id' | 'at'> & Pick<Note, 'data'>)[],
+  (starts, { id, at, notes }) => {
+    for (const { reason, data } of notes)
+      if (reason === 'cronStarted') starts.push({ id, at, data });
+  },
+);
+
 function timetableOf(
   cron: CronJob,
   objects: readonly KubeObject[],
@@ -121,16 +132,18 @@ function timetableOf(
 ): Timetable {
   const created = secondsOf(cron.metadata.creationTimestamp);
   const since = Math.max(Math.floor(created / HOUR), Math.floor(now / HOUR) - HOURS + 1) * HOUR;
-  const started: Start[] = [];
-  for (let id = 0; id < step; id += 1)
-    for (const { reason, data } of history.event(id)?.notes ?? [])
-      if (reason === 'cronStarted' && data.cronjob === keyOf(cron) && Number(data.due) >= since)
-        started.push({
-          job: String(data.job),
-          due: Number(data.due),
-          missed: Number(data.missed),
-          late: Math.floor(now - (at - (history.event(id)?.at ?? at)) / 1e6 - Number(data.due)),
-        });
+  const started = startsOf(history)
+    .filter(
+      ({ id, data }) => id < step && data.cronjob === keyOf(cron) && Number(data.due) >= since,
+    )
+    .map(
+      ({ data, at: then }): Start => ({
+        job: String(data.job),
+        due: Number(data.due),
+        missed: Number(data.missed),
+        late: Math.floor(now - (at - then) / 1e6 - Number(data.due)),
+      }),
+    );
   const read = calendarOf(cron.spec);
   const next = typeof read === 'string' ? () => Infinity : read;
   const met = new Set(started.map(({ due }) => due - (due % 60)));
