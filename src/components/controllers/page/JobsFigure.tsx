@@ -383,9 +383,11 @@ function margin(setting: Setting, cron: Timetable, cell: (time: number) => Area)
       length,
       type,
     );
+    // In mid-hour narrow paper has room on neither side: the stem then ends above the words.
+    const isUnder = label.x < stem.x && stem.x < label.x + length;
     marks.push(
-      line('stem', stem, 'kept'),
-      line('foot', area(stem.x, foot, side * type * 0.6, 0), 'kept'),
+      line('stem', isUnder ? { ...stem, height: type * 0.3 } : stem, 'kept'),
+      ...(isUnder ? [] : [line('foot', area(stem.x, foot, side * type * 0.6, 0), 'kept')]),
       mark('made up', 'plain', label, whyStarted(setting, start), [
         word(text, 0, type / 2, type, 'strong own'),
       ]),
