@@ -1,6 +1,7 @@
 import { unreachable } from './assert';
 import { Cells } from './cells';
 import type {
+  Call,
   Delivery,
   Effect,
   EntityId,
@@ -23,6 +24,8 @@ export interface Applied {
   readonly notes: readonly Note[];
   /** Events that were needed besides the one that was delivered. */
   readonly causes: readonly EventId[];
+  /** Still to be made. */
+  readonly calls: readonly Call[] | null;
 }
 
 const NOTHING: readonly Note[] = [];
@@ -37,11 +40,12 @@ export function applyEffects<N>(
   effects: readonly Effect[],
   event: Occurrence,
 ): Applied {
-  if (effects.length === 0) return { timers: before, notes: NOTHING, causes: NOBODY };
+  if (effects.length === 0) return { timers: before, notes: NOTHING, causes: NOBODY, calls: null };
   let { queue, posted, network } = draft;
   let timers = before;
   let notes: Note[] | null = null;
   let causes: EventId[] | null = null;
+  let calls: Call[] | null = null;
   const because: readonly EventId[] = [event.id];
   for (const effect of effects) {
     switch (effect.kind) {
@@ -73,6 +77,11 @@ export function applyEffects<N>(
         });
         break;
       }
+      case 'call': {
+        calls ??= [];
+        calls.push(effect);
+        break;
+      }
       case 'cancelAll': {
         timers = Cells.none();
         break;
@@ -101,6 +110,7 @@ export function applyEffects<N>(
     timers,
     notes: notes ?? NOTHING,
     causes: causes ?? NOBODY,
+    calls,
   };
 }
 

@@ -1,5 +1,13 @@
 import { AssertionError, assert, broken } from './assert';
-import { applyEffects, droppedBody, mergeCauses, sent, type WorldDraft } from './effects';
+import {
+  type Applied,
+  addCause,
+  applyEffects,
+  droppedBody,
+  mergeCauses,
+  sent,
+  type WorldDraft,
+} from './effects';
 import { Heap } from './heap';
 import { dueEntry, noteConditions, record, type ScriptBody } from './script';
 import type {
@@ -130,10 +138,27 @@ function react<N>(
   if (event.kind === 'dropped') return [draft, traced(event, event.causes, NO_NOTES)];
   if (event.kind === 'action' && event.to === '') return direct(system, draft, event);
   if (event.to === 'network') return actOnNetwork(system, draft, event);
+  const { causes, notes } = play(system, draft, event, pending.key);
+  return [draft, traced(event, causesOf(event, causes), notes)];
+}
+
+/** An entity reacts, and then those that it calls. `key` = its timer that has rung; '' = none. */
+function play<N>(
+  system: System<N>,
+  draft: WorldDraft<N>,
+  event: Occurrence,
+  key: string,
+  cause?: EventId,
+): Pick<Applied, 'causes' | 'notes'> {
   const slot = draft.entities.get(event.to);
   if (slot === undefined) broken(`there is an entity ${event.to}`);
-  const [state, effects] = system.components(event.to).react(slot.state, event);
-  const timers = pending.key === '' ? slot.timers : slot.timers.without(pending.key);
+  let [state, effects] = system.components(event.to).react(slot.state, event);
+  if (cause !== undefined) {
+    const caused = [...effects];
+    addCause(caused, 0, cause);
+    effects = caused;
+  }
+  const timers = key === '' ? slot.timers : slot.timers.without(key);
   const applied = applyEffects(system, draft, event.to, timers, effects, event);
   const changed = state !== slot.state;
   if (changed || applied.timers !== slot.timers)
@@ -145,7 +170,12 @@ function react<N>(
       after: state,
       event,
     });
-  return [draft, traced(event, causesOf(event, applied.causes), applied.notes)];
+  if (applied.calls === null) return applied;
+  const called = applied.calls.map(({ to, body, cause }) =>
+    play(system, draft, { ...event, from: event.to, to, body }, '', cause),
+  );
+  const all = [applied, ...called];
+  return { causes: all.flatMap(({ causes }) => causes), notes: all.flatMap(({ notes }) => notes) };
 }
 
 /** An event may complete the majority that its own note names; it is no cause of itself all the same. */

@@ -37,8 +37,18 @@ export interface SimEvent {
   readonly notes: readonly Note[];
 }
 
+/** Another entity reacts within this event, once the caller is done. No network lies between them. */
+export interface Call {
+  readonly kind: 'call';
+  readonly to: EntityId;
+  readonly body: Body;
+  /** An earlier event to which what it does then is due as well. */
+  readonly cause?: EventId;
+}
+
 /** What a component wants done after it has reacted. */
 export type Effect =
+  | Call
   | {
       readonly kind: 'send';
       readonly to: EntityId;

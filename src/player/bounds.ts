@@ -101,9 +101,7 @@ export function isExcessive(
 }
 
 function timersOf(world: ClusterWorld, entity: string): number {
-  let count = 0;
-  for (const _timer of world.entities.get(entity)?.timers ?? []) count += 1;
-  return count;
+  return world.entities.get(entity)?.timers.size ?? 0;
 }
 
 /** In one line, for the command line and for reports; the page has words of its own. */

@@ -187,3 +187,20 @@ test('the oldest of very many cells goes, and the version before keeps it', () =
   expect([...cells.without('0')]).toEqual([...cells].slice(0, -1));
   expect(cells.get('0')).toBe(0);
 });
+
+test('cells that have become many keep their order, and end as none', () => {
+  const model = new Map<string, number>();
+  let cells = Cells.none<number>();
+  for (let n = 0; n < 300; n += 1) {
+    const key = `k${(n * 7) % 100}`;
+    model.delete(key);
+    model.set(key, n);
+    cells = cells.with(key, n);
+    expect([...cells].reverse().join()).toBe([...model].join());
+  }
+  for (const [key, value] of model) {
+    expect(cells.get(key)).toBe(value);
+    cells = cells.without(key);
+  }
+  expect(cells).toBe(Cells.none());
+});

@@ -74,6 +74,7 @@ function stateOf(
     ...(hasMetrics && { metrics: {} }),
     cache: NO_CACHE,
     inFlight: [],
+    seating: {},
     watchers: SortedMap.of(),
     draws: 0,
     eventLease: null,

@@ -63,6 +63,8 @@ export interface ApiServerState extends ProcessState {
   readonly cache: WatchCache;
   /** In the order in which they came. */
   readonly inFlight: readonly InFlight[];
+  /** The same by priority level, so that nobody has to count thousands. `setFlight` writes both. */
+  readonly seating: Readonly<Record<string, Seating>>;
   /** By what they watch, so that a change is told only to those whom it may concern: see `topicOf`. */
   readonly watchers: SortedMap<readonly Watcher[]>;
   /** Names, uids and addresses that it has drawn: the counter of those draws. */
@@ -430,4 +432,10 @@ export interface ApiServerView {
   }[];
   /** Who watches what: `scheduler/s1` → `pods`. */
   readonly watches: readonly { readonly client: EntityId; readonly resource: string }[];
+}
+
+export interface Seating {
+  readonly taken: number;
+  /** By the number of their queue, oldest first; no queue here is empty. */
+  readonly queues: Readonly<Record<number, readonly InFlight[]>>;
 }

@@ -5,7 +5,7 @@ import { describeApi, flightOfApi } from '../kubeTalk';
 import type { PodMessage } from './types';
 
 /** What happens on nodes, in the words of the timeline: the kubelet's own Events, verbatim. */
-export const kubeletSeen: Seen = { kinds: ['kubelet'], describe, flight };
+export const kubeletSeen: Seen = { kinds: ['kubelet', 'fleet'], describe, flight };
 
 function isOfPods(body: Body): body is PodMessage {
   return body.type === 'PodQuestion' || body.type === 'PodAnswer';

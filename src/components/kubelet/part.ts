@@ -7,6 +7,7 @@ import type { ClusterWorld, SimPart } from '../contract';
 import { requestsOf } from '../scheduler/sim/podRequests';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { newMachine } from './sim/containerd';
+import { FLEET, FLEET_BEYOND, fleet, NEW_FLEET, ofFleet } from './sim/fleet';
 import { kubeletProcess } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
 import { NO_PRESSURE } from './sim/pressure';
@@ -21,23 +22,27 @@ import {
   ZONE,
 } from './types';
 
-const FLEET_BEYOND = 200;
-
 /** The nodes' kubelets, as the simulation knows them. */
 export const kubelet: SimPart = {
-  kinds: ['kubelet'],
-  // Whoever is founded here has a kubelet's state.
-  reacting: () => () => kubeletProcess as unknown as Component,
+  kinds: ['kubelet', FLEET],
+  reacting: ({ kube }) => {
+    const one = hasFleet(kube) ? ofFleet(kubeletProcess) : kubeletProcess;
+    // Each is founded with the state that it needs.
+    return (id) => (id === FLEET ? fleet : one) as unknown as Component;
+  },
   found: ({ kube }, seed) => {
     const neighbours = kube?.kubelets.map(({ name }) => name) ?? [];
-    return (kube?.kubelets ?? []).map((spec, i) => ({
+    const kubelets = (kube?.kubelets ?? []).map((spec, i) => ({
       id: `kubelet/${spec.name}`,
       state: { ...stateOf(spec, kube as KubeSpec, seed, i), neighbours }, // there are nodes only then
       starts: !spec.joinsLater,
-      isOfFleet: neighbours.length > FLEET_BEYOND,
+      isOfFleet: hasFleet(kube),
     }));
+    return hasFleet(kube)
+      ? [...kubelets, { id: FLEET, state: NEW_FLEET, starts: false }]
+      : kubelets;
   },
-  machineOf: (id) => id.slice(id.indexOf('/') + 1),
+  machineOf: (id) => (id === FLEET ? null : id.slice(id.indexOf('/') + 1)),
   *view({ world, at }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('kubelet/')) yield [id, viewKubelet(id, slot.state as KubeletState, at)];
@@ -59,6 +64,10 @@ export const kubelet: SimPart = {
   }),
   outcomeFrom: 'kubelet',
 };
+
+function hasFleet(kube: KubeSpec | null): boolean {
+  return (kube?.kubelets.length ?? 0) > FLEET_BEYOND;
+}
 
 function kubeletsIn({ entities }: ClusterWorld): KubeletState[] {
   return [...entities].flatMap(([id, { state }]) =>

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { MemberState } from '../../../src/components/etcd/types';
 import { viewKubelet } from '../../../src/components/kubelet/part';
 import type { KubeletState } from '../../../src/components/kubelet/types';
+import { viewEvent } from '../../../src/components/observe';
+import type { ApiRequest } from '../../../src/kube/api';
 import { parseTime } from '../../../src/kube/time';
 import type { KubeEvent, Lease, Node, Pod } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
@@ -596,4 +598,42 @@ test('a node of a fleet is named by verbs as any other, and etcd keeps nothing o
   );
   expect(statuses).toEqual(['running', 'stopped']);
   expect(cluster.stateOf<MemberState>('etcd/e1').delayed).toEqual([]);
+});
+
+test('a fleet renews several Leases in one event, and each of its nodes fails alone', () => {
+  const nodes = Array.from({ length: 201 }, (_, i) => ({ name: `n${i}`, later: i > 15 }));
+  const cluster = new Nodes({ ...ONE, nodes });
+  const renewals = (from: number) =>
+    cluster.events.filter(
+      ({ at, body }) =>
+        at > from * 1e6 &&
+        body.type === 'ApiRequest' &&
+        (body as ApiRequest).method === 'PUT' &&
+        (body as ApiRequest).path.includes('kube-node-lease'),
+    );
+  cluster.until(15);
+  cluster.act({ do: 'crash', target: 'n0', signal: 'KILL' });
+  cluster.act({ do: 'isolate', target: 'n1' });
+  cluster.act({ do: 'pause', target: 'n2' });
+  cluster.act({ do: 'crash', target: 'n3', signal: 'TERM' });
+  cluster.act({ do: 'restart', target: 'n3' });
+  cluster.until(24);
+  // n3 has renewed at its start: the beat of its former life is void.
+  expect(
+    renewals(17)
+      .map(({ from }) => from)
+      .sort(),
+  ).toEqual(
+    nodes
+      .slice(4, 16)
+      .map(({ name }) => `kubelet/${name}`)
+      .sort(),
+  );
+  const senders = renewals(17).map(({ causes }) => causes.at(-1));
+  const rounds = cluster.events.filter(({ id }) => senders.includes(id));
+  expect(rounds.length).toBeLessThan(12);
+  for (const round of rounds) expect(viewEvent(round).label).toBe('fleet ROUND');
+  cluster.act({ do: 'resume', target: 'n2' });
+  cluster.until(28);
+  expect(renewals(24).map(({ from }) => from)).toEqual(['kubelet/n2', 'kubelet/n3']);
 });

@@ -20,6 +20,7 @@ import type {
   Level,
   Reply,
   RequestInfo,
+  Seating,
   User,
   Verdict,
 } from '../types';
@@ -125,10 +126,9 @@ export function seat(turn: ServerTurn, from: InFlight): Verdict {
   if (!isFair && user.groups.includes('system:masters')) return { event: 'PASSED' };
   if (level.queuing === null)
     return { event: 'ANSWERED', flight, reply: turnAway(turn, flow, 'concurrency-limit') };
-  const waiting = waitingAt(turn, level.name);
+  const { queues } = seatingAt(turn.state.seating, level.name);
   const hand = handOf(flow, level.queuing);
-  const queues = waiting.map((one) => one.flow?.queue);
-  const lengths = hand.map((queue) => queues.filter((one) => one === queue).length);
+  const lengths = hand.map((queue) => queues[queue]?.length ?? 0);
   const shortest = Math.min(...lengths);
   if (shortest >= level.queuing.queueLengthLimit)
     return { event: 'ANSWERED', flight, reply: turnAway(turn, flow, 'queue-full') };
@@ -201,17 +201,46 @@ function covers(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) {
   );
 }
 
-function hasRoom({ state: { inFlight } }: ServerTurn, { name, seats }: Level): boolean {
+function hasRoom({ state }: ServerTurn, { name, seats }: Level): boolean {
   // Whoever asks is in flight too.
-  if (seats === null || inFlight.length <= seats) return true;
-  let free = seats;
-  for (const { flow, stage } of inFlight)
-    if (stage !== 'fairness' && flow?.level === name && --free === 0) return false;
-  return true;
+  if (seats === null || state.inFlight.length <= seats) return true;
+  return seatingAt(state.seating, name).taken < seats;
 }
 
-function waitingAt({ state }: ServerTurn, level: string): InFlight[] {
-  return state.inFlight.filter(({ flow, stage }) => stage === 'fairness' && flow?.level === level);
+const NOBODY: Seating = { taken: 0, queues: {} };
+
+/** A level may be called `constructor`. */
+function seatingAt(all: Readonly<Record<string, Seating>>, level: string): Seating {
+  return (Object.hasOwn(all, level) && all[level]) || NOBODY;
+}
+
+/** What has become of a request in flight; null = it is over. */
+export function setFlight(turn: ServerTurn, request: ApiRequest, next: InFlight | null): void {
+  const { inFlight, seating } = turn.state;
+  // Mostly it has just come, or is among the oldest.
+  const at =
+    inFlight.at(-1)?.request === request
+      ? inFlight.length - 1
+      : inFlight.findIndex((one) => one.request === request);
+  const before = inFlight[at];
+  if (before === undefined) return;
+  turn.state = {
+    ...turn.state,
+    inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
+    seating: counted(counted(seating, before, -1), next, 1),
+  };
+}
+
+function counted(all: Readonly<Record<string, Seating>>, flight: InFlight | null, by: 1 | -1) {
+  if (flight?.flow === undefined) return all;
+  const { level, queue } = flight.flow;
+  const { taken, queues } = seatingAt(all, level);
+  if (flight.stage !== 'fairness') return { ...all, [level]: { taken: taken + by, queues } };
+  const before = queues[queue] ?? [];
+  const after = by > 0 ? [...before, flight] : before.filter((one) => one !== flight);
+  const next = { ...queues, [queue]: after };
+  if (after.length === 0) delete next[queue];
+  return { ...all, [level]: { taken, queues: next } };
 }
 
 /**
@@ -237,27 +266,35 @@ export function handOf(
 
 /** Who gets a seat that has become free: the queues of a level take turns. null = nobody. */
 export function nextSeated(turn: ServerTurn): InFlight | null {
-  const { fairness, inFlight } = turn.state;
+  const { fairness, inFlight, seating } = turn.state;
   if (!fairness.isQueuing) return null;
-  const names: string[] = [];
-  for (const { stage, flow } of inFlight)
-    if (stage === 'fairness' && !names.includes(flow?.level ?? '')) names.push(flow?.level ?? '');
-  if (names.length === 0) setFairness(turn, { isQueuing: false });
-  for (const name of names) {
-    // A level that has been deleted holds nobody back.
-    const level = fairness.levels.find((one) => one.name === name);
-    if (level !== undefined && !hasRoom(turn, level)) continue;
-    const waiting = waitingAt(turn, name);
-    const queueOf = ({ flow }: InFlight) => flow?.queue ?? 0;
-    const later = waiting.filter((one) => queueOf(one) > (level?.served ?? -1));
-    const next = (later.length > 0 ? later : waiting).reduce((a, b) =>
-      queueOf(b) < queueOf(a) ? b : a,
-    );
-    setLevel(turn, name, (one) => ({ ...one, served: queueOf(next) }));
-    turn.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
-    return next;
-  }
-  return null;
+  const crowded = Object.entries(seating).filter(
+    ([, { queues }]) => Object.values(queues).length > 0,
+  );
+  if (crowded.length === 0) setFairness(turn, { isQueuing: false });
+  const levelOf = (name?: string) => fairness.levels.find((one) => one.name === name);
+  const open = crowded
+    .map(([name]) => name)
+    .filter((name) => {
+      const level = levelOf(name);
+      // A level that has been deleted holds nobody back.
+      return level === undefined || hasRoom(turn, level);
+    });
+  // Of several levels, that which has been waited for longest.
+  const name =
+    open.length > 1
+      ? inFlight.find(({ stage, flow }) => stage === 'fairness' && open.includes(flow?.level ?? ''))
+          ?.flow?.level
+      : open[0];
+  if (name === undefined) return null;
+  const { queues } = seatingAt(seating, name);
+  const numbers = Object.keys(queues).map(Number);
+  const last = levelOf(name)?.served ?? -1;
+  const served = numbers.find((one) => one > last) ?? numbers[0] ?? 0;
+  const next = queues[served]?.[0] as InFlight; // no queue is empty
+  setLevel(turn, name, (one) => ({ ...one, served }));
+  turn.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
+  return next;
 }
 
 /** `why` as the metric apiserver_flowcontrol_rejected_requests_total names it. */

@@ -55,13 +55,15 @@ const NAME = 'metadata.name';
 
 /** Under what a watcher is kept: its kind, and the one name or node that it wants, if it says so (cacher.go, triggers). */
 function topicOf({ kind, info }: Pick<Watcher, 'kind' | 'info'>): string {
-  const fields = parseSelector(info.query.fieldSelector ?? '') ?? [];
-  const wanted = (key: string) =>
-    fields.find((one) => one.key === key && one.operator === 'In')?.values?.[0];
-  const name = info.name === '' ? wanted(NAME) : info.name;
+  const name = info.name === '' ? wantedBy(info, NAME) : info.name;
   if (name !== undefined) return topic(kind, NAME, name);
-  const value = kind.trigger === '' ? undefined : wanted(kind.trigger);
+  const value = kind.trigger === '' ? undefined : wantedBy(info, kind.trigger);
   return value === undefined ? kind.prefix : topic(kind, kind.trigger, value);
+}
+
+function wantedBy({ query }: RequestInfo, field: string): string | undefined {
+  const fields = parseSelector(query.fieldSelector ?? '') ?? [];
+  return fields.find((one) => one.key === field && one.operator === 'In')?.values?.[0];
 }
 
 function topic({ prefix }: Kind, field: string, value: string): string {
@@ -111,11 +113,12 @@ function since({ state }: ServerTurn, { from, kind, info }: Watcher): readonly W
   let first = window.length;
   while (first > 0 && (window.at(first - 1)?.revision ?? 0) > from) first -= 1;
   const filter = filterOf(kind, info);
+  // Each kubelet asks for its own node, among the changes of all.
+  const name = wantedBy(info, NAME);
   return window
     .slice(first)
-    .flatMap((change) =>
-      change.key.startsWith(kind.prefix) ? (seenBy(filter, change) ?? []) : [],
-    );
+    .filter(({ key }) => (name === undefined || key.endsWith(name)) && key.startsWith(kind.prefix))
+    .flatMap((change) => seenBy(filter, change) ?? []);
 }
 
 /** Without a revision a watch begins with all that there is; who wants to know where that ends gets a bookmark. */

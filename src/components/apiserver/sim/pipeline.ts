@@ -20,7 +20,7 @@ import { customKindAt, customKinds } from './definitions';
 import { collectionDone, deletionWarning } from './deleting';
 import { describeServer } from './discovery';
 import { askEtcd, decode, dropCalls, type ServerTurn, withVersion } from './etcd';
-import { seat } from './fairness';
+import { seat, setFlight } from './fairness';
 import { HEALTH, health } from './health';
 import { checkOptions, negotiate } from './negotiation';
 import { describeObjects } from './openapi';
@@ -169,9 +169,7 @@ function moved(flight: InFlight, event: StageEvent['type']): InFlight {
 }
 
 function keep(turn: ServerTurn, flight: InFlight): void {
-  const { inFlight } = turn.state;
-  const next = inFlight.map((one) => (one.request === flight.request ? flight : one));
-  turn.state = { ...turn.state, inFlight: next };
+  setFlight(turn, flight.request, flight);
 }
 
 type Listener = (flight: InFlight, answer: Reply) => void;
@@ -191,8 +189,7 @@ export function overhear(listen: Listener, play: () => void): void {
 export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
   const { request, stage, warnings } = flight;
   const { code, body, headers } = presented(turn, flight, answer);
-  const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
-  turn.state = { ...turn.state, inFlight };
+  setFlight(turn, request, null);
   listener?.(flight, answer);
   const why =
     code >= 400

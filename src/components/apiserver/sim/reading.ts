@@ -12,6 +12,7 @@ import { record } from './audit';
 import { askProgress, objectsUnder } from './cache';
 import { anyKindOfKey } from './definitions';
 import { askEtcd, decode, type ServerTurn } from './etcd';
+import { setFlight } from './fairness';
 import { fieldsOf, filterOf, neededBy, openWatcher, tellNeeded } from './fanout';
 import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
 import { scaleOf } from './subresources';
@@ -283,8 +284,7 @@ function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
   };
   record(turn, flight, 'ResponseStarted', { code: 200, body: '' });
   turn.effects.push({ kind: 'send', to: request.client, body: head });
-  const inFlight = turn.state.inFlight.filter((one) => one.request !== request);
-  turn.state = { ...turn.state, inFlight };
+  setFlight(turn, request, null);
   const seconds = Number(timeoutSeconds ?? 0);
   openWatcher(turn, watcher, seconds > 0 ? seconds * 1_000_000 : longWatch(turn));
   tellNeeded(turn, watcher, turn.state.cache.objects, (key) => anyKindOfKey(turn, key));

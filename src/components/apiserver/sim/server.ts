@@ -27,6 +27,7 @@ import {
   NO_FAIRNESS,
   nextSeated,
   type QueueOver,
+  setFlight,
   shareSeats,
   turnAway,
 } from './fairness';
@@ -79,6 +80,7 @@ const living = processOf<ApiServerState>({
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
     cache: NO_CACHE,
     inFlight: [],
+    seating: {},
     watchers: SortedMap.of(),
     eventLease: null,
     compactor: { time: 0, revision: 0 },
@@ -338,6 +340,6 @@ function giveUp(turn: ServerTurn, id: string): void {
 function hangUp(turn: ServerTurn, id: string): void {
   closeWatchers(turn, (one) => one.id === id, false);
   dropCalls(turn, id);
-  const inFlight = turn.state.inFlight.filter(({ request }) => request.id !== id);
-  turn.state = { ...turn.state, inFlight };
+  for (const { request } of turn.state.inFlight)
+    if (request.id === id) setFlight(turn, request, null);
 }
