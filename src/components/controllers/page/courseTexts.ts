@@ -7,7 +7,13 @@ import { texts as figure } from './workloadTexts';
 /** Words of "Why 0/3?" and of the workload view. A rule and a cause are two halves of one sentence. */
 export const texts = {
   en: {
-    why: (gist: string) => (gist === '' ? 'What does it wait for?' : `Why ${gist}?`),
+    why: ({ question, gist }: WhyShort) =>
+      ({
+        count: `Why ${gist}?`,
+        update: 'Why is the update not done?',
+        wait: 'What does it wait for?',
+        state: 'Is anything missing?',
+      })[question],
     goTo: (time: string, name: string) => `Go to ${time}, since when ${name} says so`,
     alike: (count: number) => `The same goes for ${count} more ${count === 1 ? 'pod' : 'pods'}.`,
     retry: (time: string) => `Next try at ${time}.`,
@@ -64,7 +70,7 @@ export const texts = {
     meanings: {
       most: 'No pod is added above this line: what is wanted plus maxSurge, or a Job’s parallelism.',
       least:
-        'An update takes no available pod away below this line: what is wanted less maxUnavailable.',
+        'An update takes no available pod away below this line: what is wanted less maxUnavailable. It goes by what the ReplicaSets last reported: where that is late, too many can go.',
       maxReplicas: 'The autoscaler asks for no more, however high the load.',
       minReplicas: 'The autoscaler asks for no fewer, however low the load.',
       wanted: 'So many pods are asked for.',
@@ -147,7 +153,13 @@ export const texts = {
     },
   },
   ko: {
-    why: (gist: string) => (gist === '' ? '무엇을 기다릴까요?' : `왜 ${gist}일까요?`),
+    why: ({ question, gist }: WhyShort) =>
+      ({
+        count: `왜 ${gist}일까요?`,
+        update: '왜 업데이트가 안 끝났을까요?',
+        wait: '무엇을 기다릴까요?',
+        state: '모자란 것이 있을까요?',
+      })[question],
     goTo: (time: string, name: string) => `${name}의 상태가 이렇게 된 ${time} 시점으로 가기`,
     alike: (count: number) => `다른 파드 ${count}개도 마찬가지예요.`,
     retry: (time: string) => `다음 시도는 ${time}에 해요.`,
@@ -207,7 +219,7 @@ export const texts = {
     meanings: {
       most: '이 선 위로는 파드를 더하지 않아요. 원하는 수 더하기 maxSurge, 잡이라면 parallelism이에요.',
       least:
-        '업데이트는 이 선 아래로 쓸 수 있는 파드를 빼지 않아요. 원하는 수 빼기 maxUnavailable이에요.',
+        '업데이트는 이 선 아래로 쓸 수 있는 파드를 빼지 않아요. 원하는 수 빼기 maxUnavailable이에요. 레플리카셋이 마지막으로 알린 수로 판단하므로, 그 수가 늦으면 더 많이 빠질 수 있어요.',
       maxReplicas: '부하가 아무리 높아도 오토스케일러는 이보다 늘리지 않아요.',
       minReplicas: '부하가 아무리 낮아도 오토스케일러는 이보다 줄이지 않아요.',
       wanted: '파드를 이만큼 원해요.',
