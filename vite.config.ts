@@ -90,6 +90,8 @@ const THREADS = [
   { name: 'sha256', test: /kernel\/sha256\.ts$/ },
   // Laboratories have members of etcd as well.
   { name: 'members', test: /components\/etcd\/(?:sim\/founding|types)\.ts$/ },
+  // What all clients of the API server are made of.
+  { name: 'kube', test: /kube\/client\/(?:leaderElection|recorder)\.ts$/ },
   ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
     name,
     test: new RegExp(`components/${name}/part\\.ts$`),

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decode } from '../../../src/components/apiserver/sim/etcd';
+import { shrinkOld } from '../../../src/components/controllers/sim/deployment/rollout';
 import { hasEnded } from '../../../src/components/controllers/sim/pods';
 import { membersIn, newestStore } from '../../../src/components/etcd/members';
 import { isRunning } from '../../../src/components/kubelet/sim/containerd';
@@ -339,4 +340,13 @@ it('four pods are replaced in the steps that were recorded of the real controlle
     .filter(({ reason }) => reason === 'scaled')
     .map(({ data }) => `${data.replicaSet === newest?.metadata.name ? 'new' : 'old'} ${data.to}`);
   expect(steps).toEqual(['new 1', 'old 3', 'new 2', 'old 2', 'new 3', 'old 1', 'new 4', 'old 0']);
+});
+
+it('an update does not count on old pods that were told to go and are still reported', () => {
+  const strategy = { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 5 } };
+  const deployment = { spec: { replicas: 10, strategy } } as Deployment;
+  const set = (replicas: number, availableReplicas: number) =>
+    ({ spec: { replicas }, status: { availableReplicas } }) as ReplicaSet;
+  expect(shrinkOld(deployment, [set(7, 10)], set(8, 4))).toEqual([]);
+  expect(shrinkOld(deployment, [set(7, 7)], set(8, 4))).toMatchObject([{ to: 6 }]);
 });

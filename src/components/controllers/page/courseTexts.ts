@@ -70,7 +70,7 @@ export const texts = {
     meanings: {
       most: 'No pod is added above this line: what is wanted plus maxSurge, or a Job’s parallelism.',
       least:
-        'An update takes no available pod away below this line: what is wanted less maxUnavailable. It goes by what the ReplicaSets last reported: where that is late, too many can go.',
+        'An update takes no available pod away below this line: what is wanted less maxUnavailable.',
       maxReplicas: 'The autoscaler asks for no more, however high the load.',
       minReplicas: 'The autoscaler asks for no fewer, however low the load.',
       wanted: 'So many pods are asked for.',
@@ -219,7 +219,7 @@ export const texts = {
     meanings: {
       most: '이 선 위로는 파드를 더하지 않아요. 원하는 수 더하기 maxSurge, 잡이라면 parallelism이에요.',
       least:
-        '업데이트는 이 선 아래로 쓸 수 있는 파드를 빼지 않아요. 원하는 수 빼기 maxUnavailable이에요. 레플리카셋이 마지막으로 알린 수로 판단하므로, 그 수가 늦으면 더 많이 빠질 수 있어요.',
+        '업데이트는 이 선 아래로 쓸 수 있는 파드를 빼지 않아요. 원하는 수 빼기 maxUnavailable이에요.',
       maxReplicas: '부하가 아무리 높아도 오토스케일러는 이보다 늘리지 않아요.',
       minReplicas: '부하가 아무리 낮아도 오토스케일러는 이보다 줄이지 않아요.',
       wanted: '파드를 이만큼 원해요.',

@@ -106,7 +106,13 @@ export function shrinkOld(
   const missing = newest.spec.replicas - (newest.status.availableReplicas ?? 0);
   const spare = total([...old, newest], wanted) - least - missing;
   if (spare <= 0) return [];
-  const cleaned = cleanUnhealthy(old, spare);
+  // One that reports more available pods than it wants has not carried out its last order. Counting on these pods
+  // would take too many away, so the step ends there (the error of cleanupUnhealthyReplicas).
+  const byAge = old.filter(isActiveSet).sort(isOlder);
+  const behind = byAge.findIndex((set) => (available(set) ?? 0) > wanted(set));
+  const cleaned = cleanUnhealthy(behind < 0 ? byAge : byAge.slice(0, behind), spare);
+  const gone = cleaned.reduce((sum, { set, to }) => sum + wanted(set) - to, 0);
+  if (behind >= 0 && gone < spare) return cleaned;
   const after = old.map((set) => cleaned.find((one) => one.set === set)?.to ?? set.spec.replicas);
   return [...cleaned, ...removeAvailable(old, after, newest, least)];
 }
