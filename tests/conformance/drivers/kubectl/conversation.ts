@@ -6,7 +6,6 @@ import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
-import { outcomeOfObjects } from '../../../../src/components/apiserver/objectOutcome';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { isReady } from '../../../../src/components/controllers/sim/pods';
 import { pathOf } from '../../../../src/kube/api';
@@ -57,6 +56,7 @@ export class Conversation {
   private constructor(
     private readonly session: Session,
     private readonly pace: PatientPace,
+    private readonly isUnhurried: boolean,
     clients: readonly string[],
   ) {
     mkdirSync(join(this.folder, 'home'));
@@ -73,8 +73,10 @@ export class Conversation {
   static async open(
     setup: readonly KubeObject[],
     clients: readonly string[],
-    isScripted: boolean,
+    hadNoKubelets: boolean,
+    rollsDaemons: boolean,
   ): Promise<Conversation> {
+    const isScripted = hadNoKubelets || rollsDaemons;
     const pace = new PatientPace();
     const session = await openSession({
       document: documentOf(isScripted ? [] : setup),
@@ -88,9 +90,9 @@ export class Conversation {
       onSent: () => pace.hearSent(),
     });
     if ('taken' in session) throw new Error('any free port will do');
-    const conversation = new Conversation(session, pace, clients);
+    const conversation = new Conversation(session, pace, rollsDaemons, clients);
     if (isScripted) {
-      pace.script = new NodeScript(session.live);
+      pace.script = new NodeScript(session.live, rollsDaemons ? DAEMON_STOP : SECOND);
       for (const object of setup) if (object.kind === 'Node') await conversation.create(object);
       // "Nodes are Ready": the node controller has had its round.
       pace.runTo(session.live.now + 5 * SECOND);
@@ -164,19 +166,14 @@ export class Conversation {
     while (live.now < end && live.now - quietSince < quiet) {
       this.pace.runTo(live.now + SECOND / 4);
       const now = objectsIn(live);
-      // Its `sleep` hears no SIGTERM and uses up its grace; the script of the recordings ended pods at once.
-      if (
-        now !== seen ||
-        (wait.startsWith('DaemonSet') && outcomeOfObjects(live.present).pods.ending > 0)
-      )
-        quietSince = live.now;
+      if (now !== seen) quietSince = live.now;
       seen = now;
     }
   }
 
   private async say(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
     const { live } = this.session;
-    this.pace.runTo(live.now + ('requests' in step ? NOTED_START : START));
+    this.pace.runTo(live.now + (this.isUnhurried || 'requests' in step ? NOTED_START : START));
     const home = join(this.folder, 'home');
     const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
       cwd: this.folder,
@@ -271,6 +268,12 @@ const START = SECOND / 5;
  * to become ready between `rollout restart` and `rollout undo`.
  */
 const NOTED_START = Math.round((26 * SECOND) / 28);
+/**
+ * In the events of jobs-daemonset a deleted pod is replaced after 0, 1, 1, 0 and 1 s, so its script did not take the README's
+ * whole second, and its commands are as far apart as those above. It matters: if the first pod is still there when `rollout status`
+ * begins, a real controller-manager (1.34.3) prints "0 out of 3" too, which the recording lacks.
+ */
+const DAEMON_STOP = (3 * SECOND) / 5;
 /** A watch that says nothing for so long has said everything. */
 const SILENCE = 8 * SECOND;
 /** No command of the recordings takes longer by the clock. */

@@ -58,6 +58,7 @@ export function kubectlDriver(file: Recording): Driver {
       setup,
       paths,
       steps.some(({ stdout }) => NO_KUBELET.test(stdout)),
+      steps.some(({ wait }) => wait?.startsWith('DaemonSet')),
     );
     const talk = await conversation;
     // What is not compared happens all the same: later steps build on it.

@@ -42,7 +42,10 @@ export class NodeScript {
   private readonly due = new Map<string, number>();
   private addresses = 1;
 
-  constructor(private readonly live: LiveRun) {}
+  constructor(
+    private readonly live: LiveRun,
+    private readonly stopsAfter: number,
+  ) {}
 
   act(): void {
     const { live } = this;
@@ -75,7 +78,7 @@ export class NodeScript {
     const { metadata, spec } = pod;
     const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
     if (metadata.deletionTimestamp !== undefined) {
-      if (this.isDue(`${metadata.uid} stops`, SECOND))
+      if (this.isDue(`${metadata.uid} stops`, this.stopsAfter))
         this.send('DELETE', path, { gracePeriodSeconds: 0 });
       return;
     }
