@@ -9,6 +9,12 @@ interface Props {
   readonly chapters: readonly ShownChapter[];
 }
 
+/** The step at which a lesson comes to a claim. */
+export function placeOf({ id, notes }: CatalogueEntry, code: string): string {
+  const step = notes[code] ?? 1;
+  return step > 1 ? `#/s/${id}?step=${step}` : `#/s/${id}`;
+}
+
 /** The study note's outline: each line that some lesson shows, and where. What stands in no chapter is here as well. */
 export function NoteView({ entries, chapters }: Props) {
   const say = useHomeSay();
@@ -20,7 +26,7 @@ export function NoteView({ entries, chapters }: Props) {
     .map(({ code, topic }) => ({
       key: code,
       title: topic[lang],
-      shownBy: inOrder.filter(({ notes }) => notes.includes(code)),
+      shownBy: inOrder.filter(({ notes }) => code in notes),
     }));
   const others = {
     key: 'others',
@@ -43,7 +49,7 @@ export function NoteView({ entries, chapters }: Props) {
               <dt>{title}</dt>
               {shownBy.map((entry) => (
                 <dd key={entry.id}>
-                  <a href={`#/s/${entry.id}`}>{entry.title[lang]}</a>
+                  <a href={placeOf(entry, key)}>{entry.title[lang]}</a>
                 </dd>
               ))}
             </div>

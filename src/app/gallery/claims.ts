@@ -2,7 +2,7 @@ import type { Bilingual } from '../../scenario/types';
 
 /**
  * What the study note claims, restated, with the remark that stands beside it when practice differs.
- * Only the lines that a shipped scenario can refer to; the order is the note's own.
+ * A step of some lesson shows each of them; the order is the note's own.
  */
 
 interface Claim {
@@ -213,6 +213,15 @@ const scheduler: readonly Claim[] = [
 
 const controllers: readonly Claim[] = [
   {
+    code: 'C1',
+    topic: { en: 'The node controller', ko: 'node-controller' },
+    claim: {
+      en: 'Node controller: watches the nodes’ health.',
+      ko: 'node-controller는 노드를 헬스 체크한다.',
+    },
+    margin: null,
+  },
+  {
     code: 'C2',
     topic: { en: 'The replication controller', ko: 'replication controller' },
     claim: {
@@ -269,11 +278,63 @@ const controllers: readonly Claim[] = [
   },
 ];
 
+const cloud: readonly Claim[] = [
+  {
+    code: 'L1',
+    topic: { en: 'Nodes in a cloud', ko: '클라우드의 노드' },
+    claim: {
+      en: 'Cloud node controller: manages nodes in the cloud service.',
+      ko: '클라우드의 노드를 관리한다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'L2',
+    topic: { en: 'Routes', ko: '라우팅' },
+    claim: {
+      en: 'Route controller: network routes inside the cloud infrastructure.',
+      ko: '클라우드 안의 네트워크 라우팅을 관리한다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'L3',
+    topic: { en: 'Load balancers', ko: '로드밸런서' },
+    claim: {
+      en: 'Service controller: creates, updates, deletes the provider’s load balancers.',
+      ko: '로드밸런서를 생성·갱신·삭제한다.',
+    },
+    margin: null,
+  },
+  {
+    code: 'L4',
+    topic: { en: 'Volumes', ko: '볼륨' },
+    claim: {
+      en: 'Volume controller: creates volumes, attaches them to nodes and mounts them.',
+      ko: '볼륨을 만들어 노드에 붙이고 마운트한다.',
+    },
+    margin: {
+      en: 'Today that is CSI’s work, outside the cloud-controller-manager.',
+      ko: '지금은 cloud-controller-manager 밖에서 CSI 드라이버가 해요.',
+    },
+  },
+  {
+    code: 'L5',
+    topic: { en: 'Who keeps the code', ko: '코드를 관리하는 곳' },
+    claim: {
+      en: 'The provider’s code is kept by each cloud company.',
+      ko: '관련 코드는 각 클라우드 회사가 관리한다.',
+    },
+    margin: null,
+  },
+];
+
 export const chapters: readonly Chapter[] = [
   { title: 'etcd', claims: etcd },
   { title: 'kube-apiserver', claims: apiserver },
   { title: 'kube-scheduler', claims: scheduler },
   { title: 'kube-controller-manager', claims: controllers },
+  { title: 'cloud-controller-manager', claims: cloud },
 ];
 
 const byCode: ReadonlyMap<string, Claim> = new Map(

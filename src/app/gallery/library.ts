@@ -57,8 +57,8 @@ export interface CatalogueEntry extends Pick<Scenario, 'id' | 'title' | 'summary
   readonly question: Bilingual | null;
   /** Of the path's first lesson: what is typed first in its run. */
   readonly command?: string;
-  /** Codes of the study note's claims that its lesson shows. */
-  readonly notes: readonly string[];
+  /** Codes of the study note's claims that its lesson shows, each with the first such step, counted from 1. */
+  readonly notes: Readonly<Record<string, number>>;
   /** Without them it opens in Explore. */
   readonly hasScenes: boolean;
   /** A cluster to play with: it has no lesson and is on no path. */

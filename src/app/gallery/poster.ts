@@ -17,7 +17,10 @@ const SLICE = 2_000;
 /** What lists show of a scenario. */
 export function entryOf(scenario: Scenario): CatalogueEntry {
   const { id, title, summary, minutes, lesson } = scenario;
-  const notes = [...new Set(lesson.map((step) => step.noteRef).filter((code) => code !== ''))];
+  const codes = lesson.map(({ noteRef }) => noteRef);
+  const notes = Object.fromEntries(
+    codes.filter((code) => code !== '').map((code) => [code, codes.indexOf(code) + 1]),
+  );
   const questions = lesson.flatMap(({ ask }) => (ask === null ? [] : [inShort(ask.question)]));
   const question = scenario.question ?? questions.find((each) => each !== null) ?? null;
   return { id, title, summary, minutes, question, notes, hasScenes: scenario.figure !== null };

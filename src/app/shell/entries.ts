@@ -371,7 +371,7 @@ function scenarioEntries(entries: readonly CatalogueEntry[], current: string | n
       group: 'scenarios',
       title,
       detail: summary,
-      words: `${id} ${notes.join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
+      words: `${id} ${Object.keys(notes).join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
       run: ({ follow }) => follow(`/s/${id}`),
     }));
 }
