@@ -103,7 +103,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             objects: around.objects,
             apiserver: apiserverOf(raw.apiserver),
             scheduler: schedulerOf(raw.scheduler),
-            controllers: controllersOf(raw.controllers),
+            controllers: controllersOf(raw.controllers, 'cloud' in raw && Boolean(raw.cloud)),
             kubelets,
             ...(raw.metrics && { hasMetrics: true }),
           },

@@ -23,7 +23,7 @@ import type { ControllerState, ControllersState } from './types';
 /** Controllers as lanes of one process. All of it is read from state and trace when somebody looks: a run pays nothing. */
 export interface LanesView {
   readonly at: Micros;
-  /** Of all controllers in the program. */
+  /** Of all controllers in the program that `--controllers` can start. */
   readonly names: readonly string[];
   readonly copies: readonly Copy[];
   /** As it lies in etcd; `holder` = a copy's name, '' = nobody. */
@@ -93,8 +93,11 @@ const LATELY = { micros: 5_000_000, events: 20_000 };
 
 export function lanesAt(moment: Moment): LanesView {
   const store = newestStore(membersIn(moment.world));
-  const names = CONTROLLERS.map(({ name }) => name);
-  const copies = statesOf<ControllersState>(moment, 'controllers').map((state): Copy => {
+  const states = statesOf<ControllersState>(moment, 'controllers');
+  const names = CONTROLLERS.filter(
+    ({ needs }) => !needs || states.some(({ flags }) => flags[needs]),
+  ).map(({ name }) => name);
+  const copies = states.map((state): Copy => {
     const { name, status, election, controllers, connection } = state;
     const synced = notesOf(lately(moment, name), 'synced').filter(({ key }) => key !== ROUND);
     const lags = Object.entries(connection.informers).map((one) => lagOf(store, ...one));

@@ -1,3 +1,4 @@
+import { spanOf } from '../../kube/addresses';
 import type { LeaseTimes } from '../../kube/client/leaderElection';
 import { isSince, type Release } from '../../kube/release';
 import { unknownFlag } from '../apiserver/commandLine';
@@ -40,6 +41,9 @@ const FLAGS = {
   'secondary-node-eviction-rate': { read: fraction, usual: '0.01' },
   'unhealthy-zone-threshold': { read: fraction, usual: '0.55' },
   'large-cluster-size-threshold': { read: int32, usual: '50' },
+  'allocate-node-cidrs': { read: truth, usual: 'false' },
+  'cluster-cidr': { read: (text: string) => text.trim(), usual: '' },
+  'node-cidr-mask-size': { read: (text: string) => int32(text) || 24, usual: '24' },
   'terminated-pod-gc-threshold': { read: int32, usual: '12500' },
   'horizontal-pod-autoscaler-sync-period': { read: period, usual: '15s' },
   'horizontal-pod-autoscaler-tolerance': { read: fraction, usual: '0.1' },
@@ -84,7 +88,19 @@ export function flagsOf(line: CommandLine, release: Release): ManagerFlags | str
   if (flags['kube-api-qps'] > 0 && flags['kube-api-burst'] <= 0)
     return 'burst is required to be greater than 0 when RateLimiter is not set and QPS is set to greater than 0';
   const fault = flags['leader-elect'] ? faultOfTimes(leaseTimesOf(flags)) : '';
-  return fault === '' ? flags : `panic: ${fault}`;
+  return fault === '' ? faultOfRanges(flags, release) || flags : `panic: ${fault}`;
+}
+
+function faultOfRanges(flags: ManagerFlags, release: Release): string {
+  if (!flags['allocate-node-cidrs'] || !isSwitchedOn('node-ipam-controller', flags, release))
+    return '';
+  const { 'cluster-cidr': cidr, 'node-cidr-mask-size': mask } = flags;
+  const whole = spanOf(cidr);
+  if (/[:,]/.test(cidr) || mask > 32) return 'Not modelled: any range for pods but one of IPv4';
+  if (whole === null) return `invalid CIDR[0]: <nil> (invalid CIDR address: ${cidr})`;
+  return whole.size < 2 ** (32 - mask)
+    ? 'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family'
+    : '';
 }
 
 /** '' = these times leave a leader the time to notice that it is none any more (leaderelection.go, NewLeaderElector). */

@@ -13,6 +13,9 @@ const KUBEADM: CommandLine = {
   'use-service-account-credentials': 'true',
 };
 
+/** What it adds with --pod-network-cidr: a cloud's routes lead to these ranges. */
+const ROUTED: CommandLine = { 'allocate-node-cidrs': 'true', 'cluster-cidr': '10.244.0.0/16' };
+
 const controller = v.pipe(
   v.string(),
   v.regex(/^[a-z-]+-controller$/, 'write its whole name, such as replicaset-controller'),
@@ -25,14 +28,13 @@ export const controllers = v.strictObject({
   syncTime: v.optional(v.record(controller, span), {}),
 });
 
-export function controllersOf({
-  replicas,
-  flags,
-  ...rest
-}: InferOutput<typeof controllers>): ControllersSpec {
+export function controllersOf(
+  { replicas, flags, ...rest }: InferOutput<typeof controllers>,
+  hasCloud: boolean,
+): ControllersSpec {
   return {
     names: copiesOf('controller-manager', replicas),
-    line: changed(KUBEADM, flags),
+    line: changed({ ...KUBEADM, ...(hasCloud && ROUTED) }, flags),
     ...rest,
   };
 }

@@ -120,6 +120,7 @@ function stateOf(
     seed,
     release: kube.release,
     ...addressesOf(position),
+    ...(/^[1t]/i.test(kube.controllers.line['allocate-node-cidrs'] ?? '') && { podRange: '' }),
     connection: connect(user, apiServersOf(kube), position),
     recorder: recorder({ component: 'kubelet', host: spec.name }),
     machine: newMachine(spec),
@@ -141,7 +142,7 @@ function addressesOf(position: number): Pick<KubeletState, 'address' | 'podRange
   const [host, range] = [position + 11, position + 1];
   return {
     address: `10.0.${host >> 8}.${host & 255}`,
-    podRange: `10.${244 + (range >> 8)}.${range & 255}`,
+    podRange: `10.${244 + (range >> 8)}.${range & 255}.0/24`,
   };
 }
 

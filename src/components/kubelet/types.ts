@@ -177,7 +177,7 @@ export interface KubeletState extends ProcessState {
   readonly staticPod?: StaticPod;
   readonly spec: KubeletSpec;
   readonly release: Release;
-  /** Of the machine, and the first three numbers of its pods' addresses: `10.244.1`. */
+  /** Of the machine, and of its pods: `10.244.1.0/24`; '' = its network plugin takes the Node's `podCIDR`. */
   readonly address: string;
   readonly podRange: string;
   /** Nodes that have a machine: only these can be reached. */

@@ -1,7 +1,9 @@
 import type { Labels, Node } from '../../../kube/types';
-import { type Causes, FINE, required } from './causes';
+import { network } from './addressRules';
+import { type Causes, FINE, forbiddenField, invalidValue, required } from './causes';
 import { AGE, column, NAME, NONE, wide } from './columns';
 import { kind } from './kind';
+import { judged } from './metadataRules';
 import { taintCauses } from './podRules';
 
 export const nodeKind = kind({
@@ -13,7 +15,8 @@ export const nodeKind = kind({
   shortNames: ['no'],
   defaulted: (object) => {
     const { spec, status } = object as Partial<Node>;
-    const node = spec === undefined ? ({ ...object, spec: {} } as Node) : object;
+    const ranged = withRanges(spec ?? {});
+    const node = ranged === spec ? object : ({ ...object, spec: ranged } as Node);
     // SetDefaults_NodeStatus
     return status?.capacity !== undefined && status.allocatable === undefined
       ? ({ ...node, status: { ...status, allocatable: status.capacity } } as Node)
@@ -23,8 +26,12 @@ export const nodeKind = kind({
   created: (object) =>
     (object as Partial<Node>).status === undefined ? ({ ...object, status: {} } as Node) : object,
   refused: (object, before) => {
-    const { taints } = (object as Node).spec;
-    return taints === (before as Node | null)?.spec.taints ? FINE : taintListCauses(taints);
+    const [{ spec }, old] = [object as Node, (before as Node | null)?.spec];
+    if (spec === old) return FINE;
+    return [
+      ...(spec.taints === old?.taints ? FINE : taintListCauses(spec.taints)),
+      ...givenCauses(spec, old),
+    ];
   },
   fields: (object) => ({
     'spec.unschedulable': String((object as Node).spec.unschedulable === true),
@@ -75,4 +82,39 @@ function rolesOf(labels: Labels): readonly string[] {
 
 function addressOf({ status }: Node, kind: string): string {
   return status.addresses?.find(({ type }) => type === kind)?.address ?? NONE;
+}
+
+/** Where the two fields disagree the older one holds (Convert_v1_NodeSpec_To_core_NodeSpec). */
+function withRanges(spec: Node['spec']): Node['spec'] {
+  const { podCIDR, podCIDRs: [first] = [] } = spec;
+  if (podCIDR) return podCIDR === first ? spec : { ...spec, podCIDRs: [podCIDR] };
+  return first ? { ...spec, podCIDR: first } : spec;
+}
+
+type Given = Node['spec'] & { readonly providerID?: string };
+
+/** What a node is given once and for all. */
+function givenCauses(spec: Given, old: Given = {}): Causes {
+  const { podCIDRs = [] } = spec;
+  const causes = podCIDRs.flatMap((one, i) => judged(`spec.podCIDRs[${i}]`, one, network));
+  if (new Set(podCIDRs.map((one) => one.includes(':'))).size < podCIDRs.length)
+    causes.push(
+      invalidValue(
+        'spec.podCIDRs',
+        podCIDRs,
+        'may specify no more than one CIDR for each IP family',
+      ),
+    );
+  for (const [field, word] of [
+    ['podCIDRs', 'podCIDR'],
+    ['providerID', 'providerID'],
+  ] as const)
+    if (old[field]?.length && `${old[field]}` !== `${spec[field]}`)
+      causes.push(
+        forbiddenField(
+          `spec.${field}`,
+          `node updates may not change ${word} except from "" to valid`,
+        ),
+      );
+  return causes;
 }

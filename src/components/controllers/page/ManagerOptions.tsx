@@ -107,6 +107,18 @@ const DOES: Record<Exclude<ManagerFlag, OfWorkers>, Described['does']> = {
     en: 'An unhealthy zone with no more nodes than this evicts nothing.',
     ko: '노드가 이 수 이하인 비정상 존에서는 축출하지 않아요.',
   },
+  'allocate-node-cidrs': {
+    en: 'Each node gets a range of addresses for its pods, as spec.podCIDR.',
+    ko: '노드마다 파드용 주소 범위를 spec.podCIDR로 나눠 줘요.',
+  },
+  'cluster-cidr': {
+    en: 'The addresses of all pods, from which the ranges of nodes are cut.',
+    ko: '모든 파드의 주소 범위예요. 여기서 노드의 몫을 잘라 줘요.',
+  },
+  'node-cidr-mask-size': {
+    en: 'The prefix length of a node’s range: 24 gives 256 addresses.',
+    ko: '노드 범위의 프리픽스 길이예요. 24면 주소가 256개예요.',
+  },
   'terminated-pod-gc-threshold': {
     en: 'So many ended pods are kept; 0 keeps all.',
     ko: '끝난 파드를 이만큼 남겨요. 0이면 모두 남겨요.',

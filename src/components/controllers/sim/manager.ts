@@ -28,6 +28,7 @@ import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector, tendMonitors } from './garbagecollector';
 import { jobController } from './job';
 import { namespaceController } from './namespace';
+import { nodeIpamController } from './newNodes';
 import { nodeLifecycleController } from './nodelifecycle';
 import { volumeBinder } from './persistentvolume';
 import { autoscalerController } from './podautoscaler';
@@ -67,6 +68,7 @@ export const CONTROLLERS: readonly Controller[] = [
   ttlAfterFinishedController,
   nodeLifecycleController,
   taintEvictionController,
+  nodeIpamController,
   garbageCollector,
   podGarbageCollector,
   namespaceController,
@@ -197,8 +199,10 @@ function cachesOf({ hears, reads = [] }: Controller): Cache[] {
 
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(turn: ManagerTurn): void {
-  const running = CONTROLLERS.filter(({ name }) =>
-    isSwitchedOn(name, turn.state.flags, turn.state.release),
+  const { flags, release } = turn.state;
+  const running = CONTROLLERS.filter(
+    ({ name, needs }) =>
+      isSwitchedOn(name, flags, release) && (needs === undefined || flags[needs]),
   );
   const followed = new Set(running.flatMap(cachesOf));
   const controllers = running.map(({ name, workers, memory, limiter, period }) => {

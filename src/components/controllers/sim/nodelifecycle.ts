@@ -240,7 +240,12 @@ function* monitor(job: SyncContext<Memory>): Sync {
   const { caches, memory } = job;
   for (const [name, { uid }] of memory.health)
     if (known(caches, 'nodes', name) === null)
-      tell(job, { name, uid }, 'RemovingNode', `event: Removing Node ${name} from Controller`);
+      tellOfNode(
+        job,
+        { name, uid },
+        'RemovingNode',
+        `event: Removing Node ${name} from Controller`,
+      );
   const found = allKnown(caches, 'nodes').map((node) => [node, healthOf(job, node)] as const);
   const checked = yield* together(found.map(([node, health]) => check(job, node, health)));
   const zones = yield* judgeZones(
@@ -255,11 +260,11 @@ function* monitor(job: SyncContext<Memory>): Sync {
   job.remember(({ beats }) => ({ beats, health, zones }));
 }
 
-function tell(
-  job: SyncContext<Memory>,
+export function tellOfNode(
+  job: Pick<SyncContext, 'report'>,
   { name, uid }: Pick<Node['metadata'], 'name' | 'uid'>,
   reason: string,
-  words: string,
+  words = `status is now: ${reason}`,
 ): void {
   job.report(
     { kind: 'Node', name, uid, apiVersion: 'v1' },
@@ -282,7 +287,12 @@ function* check(job: SyncContext<Memory>, seen: Node, { beat, at }: Health): Syn
   const { name } = seen.metadata;
   let node = seen;
   if (!job.memory.health.has(name)) {
-    tell(job, node.metadata, 'RegisteredNode', `event: Registered Node ${name} in Controller`);
+    tellOfNode(
+      job,
+      node.metadata,
+      'RegisteredNode',
+      `event: Registered Node ${name} in Controller`,
+    );
     // A new leader knows no node, so the time that pods may stay begins anew with it.
     node = (yield* retaint(job, node, 'NoExecute')) ?? node;
   }
@@ -301,7 +311,7 @@ function* check(job: SyncContext<Memory>, seen: Node, { beat, at }: Health): Syn
 }
 
 function* strand(job: SyncContext<Memory>, { metadata }: Node): Sync {
-  tell(job, metadata, 'NodeNotReady', 'status is now: NodeNotReady');
+  tellOfNode(job, metadata, 'NodeNotReady');
   for (const pod of podsOn(job, metadata.name))
     if ((yield* markNotReady(job, pod)) !== '') job.queue(keyOf(pod));
 }

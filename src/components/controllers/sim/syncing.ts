@@ -51,6 +51,8 @@ export interface Controller<M = unknown> {
   readonly account?: string;
   /** In its events, if it has another name there. */
   readonly signs?: string;
+  /** Without this flag it does not start, whatever --controllers says. */
+  readonly needs?: 'allocate-node-cidrs';
   /** It looks at everything when it begins, and again so long after each look: that key is `ROUND`. */
   readonly period?: Micros | NumberFlag;
   /** How many keys it syncs at a time, or the flag that says so. */

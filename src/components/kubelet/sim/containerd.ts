@@ -1,6 +1,7 @@
 import { draw } from '../../../kernel/draw';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
+import { dotted, type Span } from '../../../kube/addresses';
 import type { Pod } from '../../../kube/types';
 import type {
   Cgroup,
@@ -43,20 +44,34 @@ export function newestOf(pod: RuntimePod | null, name: string): RuntimeContainer
   return pod?.containers.findLast((one) => one.name === name) ?? null;
 }
 
-/** Makes what a pod's containers share, with an address of the machine's own range. */
-export function withSandbox(machine: Machine, pod: Pod, range: string, now: Micros): Machine {
+/** Makes what a pod's containers share, with an address of the machine's range; null = none is free. */
+export function withSandbox(
+  machine: Machine,
+  pod: Pod,
+  { first, size }: Span,
+  now: Micros,
+): Machine | null {
   const { uid, name, namespace = '' } = pod.metadata;
-  const used = new Set([...machine.pods.values()].map(({ sandbox }) => sandbox?.address));
+  const used = new Set(
+    [...machine.pods.values()].map(({ sandbox }) => sandbox?.isReady && sandbox.address),
+  );
   let last = machine.lastAddress;
   // From behind the one that was given out last, as the plugin host-local does; .1 is the machine itself.
-  for (let tries = 0; tries < 253; tries += 1) {
-    last = last >= 254 ? 2 : last + 1;
-    if (!used.has(`${range}.${last}`)) break;
+  for (let tries = 0; tries < size - 3; tries += 1) {
+    last = last >= size - 2 ? 2 : last + 1;
+    const sandbox = { address: dotted(first + last), since: now, isReady: true };
+    if (used.has(sandbox.address)) continue;
+    const made: RuntimePod = {
+      uid,
+      name,
+      namespace,
+      containers: [],
+      ...machine.pods.get(uid),
+      sandbox,
+    };
+    return { ...machine, pods: machine.pods.with(uid, made), lastAddress: last };
   }
-  const before = machine.pods.get(uid);
-  const sandbox = { address: `${range}.${last}`, since: now, isReady: true };
-  const made: RuntimePod = { uid, name, namespace, containers: [], ...before, sandbox };
-  return { ...machine, pods: machine.pods.with(uid, made), lastAddress: last };
+  return null;
 }
 
 /** Takes a pod's shared parts away; what its containers have left stays until the pod is forgotten. */

@@ -1,5 +1,6 @@
 import { draw, drawFraction } from '../../../kernel/draw';
 import type { Micros } from '../../../kernel/types';
+import { type Span, spanOf } from '../../../kube/addresses';
 import { pathOf } from '../../../kube/api';
 import { type Answer, call } from '../../../kube/client/apiClient';
 import { cachedOne } from '../../../kube/client/informer';
@@ -160,6 +161,15 @@ const PRESSED: Readonly<Record<string, readonly ['True', string, string]>> = {
   DiskPressure: ['True', 'KubeletHasDiskPressure', 'kubelet has disk pressure'],
 };
 
+export const NO_NETWORK =
+  'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized';
+const UNWIRED = ['False', 'KubeletNotReady', NO_NETWORK] as const;
+
+/** null = it waits for one: containerd writes its network's configuration when it is told the range (conf_template). */
+export function podRangeOf(state: KubeletState): Span | null {
+  return spanOf(state.podRange || (nodeIn(state)?.spec?.podCIDR ?? ''));
+}
+
 function announce(turn: KubeletTurn): void {
   for (const [, , reason] of HEALTHY.slice(0, 3))
     tellStatus(turn, reason.replace('Kubelet', 'Node'));
@@ -176,7 +186,9 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
   const heard = timestamp(epoch, now);
   const old = before?.status?.conditions ?? [];
   const own = HEALTHY.map(([type, ...well]): NodeCondition => {
-    const [status, reason, message] = (type in state.pressure.conditions && PRESSED[type]) || well;
+    const [status, reason, message] =
+      (type in state.pressure.conditions && PRESSED[type]) ||
+      (type === 'Ready' && podRangeOf(state) === null ? UNWIRED : well);
     const last = old.find((one) => one.type === type);
     const lastTransitionTime = last?.status === status ? last.lastTransitionTime : heard;
     return {
@@ -288,7 +300,8 @@ function reportNode(turn: KubeletTurn): void {
     if (type in PRESSED && (holds === 'True') !== isTrue(node.status?.conditions, type))
       tellStatus(turn, reason.replace('Kubelet', 'Node'));
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready !== undefined && ready.status !== 'True') tellStatus(turn, 'NodeReady');
+  if (ready !== undefined && ready.status !== 'True' && isTrue(status.conditions, 'Ready'))
+    tellStatus(turn, 'NodeReady');
   // After a change up to half the time more or less (calculateDelay).
   const luck = drawFraction(state.seed, `${self}/report`, now) - 0.5;
   set(turn, { reportedAt: now, reportDelay: isNews ? Math.round(luck * REPORT) : 0 });

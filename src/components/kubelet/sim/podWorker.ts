@@ -1,6 +1,7 @@
 import { drawFraction } from '../../../kernel/draw';
 import { chart, setup } from '../../../kernel/machine';
 import type { Micros } from '../../../kernel/types';
+import { dotted } from '../../../kube/addresses';
 import { note, wake } from '../../../kube/daemon';
 import { parseTime, timestamp } from '../../../kube/time';
 import type { Pod } from '../../../kube/types';
@@ -18,6 +19,7 @@ import {
   setRuntime,
   workerOf,
 } from './kubeletTurn';
+import { NO_NETWORK, podRangeOf } from './nodeStatus';
 import { nextTask, type Task } from './podActions';
 import { isStarted, probesFor, resultOf, stopProbes, tendProbes } from './prober';
 import { lengthOf } from './software';
@@ -135,8 +137,11 @@ export function tickPod(turn: KubeletTurn, uid: string): void {
     return;
   }
   if (state === 'creatingSandbox') {
-    const { machine, podRange } = turn.state;
-    setMachine(turn, withSandbox(machine, worker.pod, podRange, turn.now));
+    if (!endSandbox(turn, worker.pod)) {
+      changeWorker(turn, uid, { hasFailed: true });
+      rest(turn, uid);
+      return;
+    }
   } else if (state === 'starting') endStart(turn, uid);
   else if (state === 'pulling') {
     const step = endPull(turn, uid);
@@ -147,6 +152,27 @@ export function tickPod(turn: KubeletTurn, uid: string): void {
     changeWorker(turn, uid, { hasFailed: true });
   }
   proceed(turn, uid);
+}
+
+/** Returns whether the pod has one now. */
+function endSandbox(turn: KubeletTurn, pod: Pod): boolean {
+  const range = podRangeOf(turn.state);
+  if (range === null) return false;
+  const machine = withSandbox(turn.state.machine, pod, range, turn.now);
+  if (machine !== null) setMachine(turn, machine);
+  else {
+    const id = pod.metadata.uid.replaceAll('-', '').repeat(2);
+    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${dotted(range.first + 1)}-${dotted(range.first + range.size - 2)}`;
+    say(turn, pod, 'Warning', 'FailedCreatePodSandBox', message);
+  }
+  return machine !== null;
+}
+
+/** When it looks again; null = it need not wait (pod_workers.go, backOffOnTransientErrorPeriod). */
+function awaitNetwork(turn: KubeletTurn, pod: Pod): Micros | null {
+  if (podRangeOf(turn.state) !== null) return null;
+  say(turn, pod, 'Warning', 'NetworkNotReady', `network is not ready: ${NO_NETWORK}`);
+  return turn.now + SECOND;
 }
 
 function begin(turn: KubeletTurn, uid: string): void {
@@ -217,7 +243,7 @@ function carryOut(turn: KubeletTurn, { pod, round }: PodWorker, task: Task): boo
   const { now } = turn;
   switch (task.do) {
     case 'createSandbox': {
-      const again = mountVolumes(turn, pod);
+      const again = awaitNetwork(turn, pod) ?? mountVolumes(turn, pod);
       if (again !== null) {
         // It waits outside of a round, so that a deletion need not.
         changeWorker(turn, uid, { round: null });
