@@ -9,7 +9,7 @@ import { KubeCluster, web } from '../../support/kubeCluster';
 const MANAGER = 'controllers/controller-manager';
 const MERGE = { 'content-type': 'application/merge-patch+json' };
 
-function clusterWith(nodes: number, own: object = {}, kubeVersion = '1.34') {
+function clusterWith(nodes: number, own: object = {}, kubeVersion = '1.34.9') {
   const flags = { 'leader-elect': false, ...own };
   return new KubeCluster({
     cluster: { nodes, etcd: { members: 1 }, controllers: { flags } },
