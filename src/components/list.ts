@@ -9,6 +9,10 @@ import { clientNames } from './client/names';
 import { clientSeen } from './client/observe';
 import type { ClientView } from './client/types';
 import { clientVerbs } from './client/verbs';
+import { cloudNames } from './cloud/names';
+import { cloudSeen } from './cloud/observe';
+import type { CloudManagerView, ProviderView } from './cloud/types';
+import { cloudVerbs } from './cloud/verbs';
 import type { Answers, Found, Moment, Names, Parts, Seen, SimPart } from './contract';
 import type { OwnersView } from './controllers/inquiries';
 import type { JobsView } from './controllers/jobScenery';
@@ -91,6 +95,12 @@ const LINES = [
     seen: kubectlSeen,
     part: async () => (await import('./kubectl/part')).kubectl,
     answers: async () => (await import('./kubectl/inquiries')).answers,
+  },
+  {
+    isIn: ({ kube }) => kube?.cloud !== undefined,
+    seen: cloudSeen,
+    part: async () => (await import('./cloud/part')).cloud,
+    answers: null,
   },
   {
     isIn: ({ lab }) => lab !== null,
@@ -182,6 +192,7 @@ const NAMES: readonly Names[] = [
   controllersNames,
   kubeletNames,
   kubectlNames,
+  cloudNames,
   laboratoryNames,
   networkNames,
 ];
@@ -264,6 +275,7 @@ export const VERBS = [
   ...rolloutVerbs,
   ...schedulerVerbs,
   ...apiserverVerbs,
+  ...cloudVerbs,
 ] as const;
 
 /** A verb with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */
@@ -293,6 +305,8 @@ export type ViewObject =
   | ReaderView
   | ObjectView
   | ApiServerView
+  | ProviderView
+  | CloudManagerView
   | GateView
   | SchedulerView
   | PlacementView

@@ -4,6 +4,7 @@ import { FEATURE_GATES } from '../kube/release';
 import { parseTime } from '../kube/time';
 import { apiserver, apiserverOf } from './apiserver/schema';
 import { client } from './client/schema';
+import { cloud, cloudOf } from './cloud/schema';
 import { controllers, controllersOf } from './controllers/schema';
 import { etcd, etcdOf } from './etcd/schema';
 import { manifests } from './kubectl/schema';
@@ -54,6 +55,7 @@ const gates = v.record(
 /** Settings that mean nothing without nodes. */
 export const kubeSettings = {
   images: v.optional(images, {}),
+  cloud: v.optional(cloud),
   zones: v.optional(zones),
   metrics: v.optional(v.boolean('write true or false')),
   apiserver: v.optional(apiserver, {}),
@@ -104,6 +106,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             apiserver: apiserverOf(raw.apiserver),
             scheduler: schedulerOf(raw.scheduler),
             controllers: controllersOf(raw.controllers),
+            ...(raw.cloud && { cloud: cloudOf(raw.cloud) }),
             kubelets,
             ...(raw.metrics && { hasMetrics: true }),
           },

@@ -3,6 +3,7 @@ import type { Credentials } from '../kube/api';
 import type { Surroundings } from '../kube/release';
 import type { ApiServerSpec } from './apiserver/types';
 import type { ClientSpec } from './client/types';
+import type { CloudSpec } from './cloud/types';
 import type { ControllersSpec } from './controllers/types';
 import type { EtcdSpec } from './etcd/types';
 import type { Manifest } from './kubectl/types';
@@ -27,6 +28,8 @@ export interface KubeSpec extends Surroundings {
   readonly apiserver: ApiServerSpec;
   readonly scheduler: SchedulerSpec;
   readonly controllers: ControllersSpec;
+  /** Absent = its machines stand in nobody's cloud. */
+  readonly cloud?: CloudSpec;
   /** One for each node. */
   readonly kubelets: readonly KubeletSpec[];
   /** What pods use is served, as by metrics-server. */

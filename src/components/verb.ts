@@ -44,7 +44,14 @@ export interface VerbRecord<N extends string, F extends v.ObjectEntries> {
  * `network` and `process` are in every run; a laboratory has no members and no clients by name; `kubernetes` = there
  * are nodes.
  */
-export type Subject = 'network' | 'process' | 'member' | 'client' | 'laboratory' | 'kubernetes';
+export type Subject =
+  | 'network'
+  | 'process'
+  | 'member'
+  | 'client'
+  | 'laboratory'
+  | 'kubernetes'
+  | 'cloud';
 
 /** A verb with its arguments, complete: `{ do: 'crash', target: 'e1', signal: 'KILL' }`. */
 export type Action<N extends string, F extends v.ObjectEntries> = {

@@ -17,7 +17,7 @@ const COMPONENTS: Readonly<Record<string, string>> = {
   kubelets: 'nodes',
   workers: 'nodes',
   'kube-proxy': '',
-  'cloud-controller-manager': '',
+  'cloud-controller-manager': 'cloud',
   'core-dns': '',
   coredns: '',
   'kube-dns': '',

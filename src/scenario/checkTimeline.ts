@@ -184,15 +184,17 @@ interface Strangers {
 }
 
 /** Where a verb can be used, by what it is done to; a new kind of thing needs its line here. */
-const RUNS_WITH: Readonly<Record<Subject, 'every run' | 'cluster' | 'laboratory' | 'kubernetes'>> =
-  {
-    network: 'every run',
-    process: 'every run',
-    member: 'cluster',
-    client: 'cluster',
-    laboratory: 'laboratory',
-    kubernetes: 'kubernetes',
-  };
+const RUNS_WITH: Readonly<
+  Record<Subject, 'every run' | 'cluster' | 'laboratory' | 'kubernetes' | 'cloud'>
+> = {
+  network: 'every run',
+  process: 'every run',
+  member: 'cluster',
+  client: 'cluster',
+  laboratory: 'laboratory',
+  kubernetes: 'kubernetes',
+  cloud: 'cloud',
+};
 
 /** What a verb needs that this run does not have, and what to do about it; null = nothing. */
 function missingFor(
@@ -200,7 +202,11 @@ function missingFor(
   { lab, kube }: Pick<Known, 'lab' | 'kube'>,
 ): readonly [string, string] | null {
   const wanted = RUNS_WITH[on];
-  if (wanted === 'kubernetes')
+  if (wanted === 'cloud' && kube !== null)
+    return kube.cloud
+      ? null
+      : ['this run has no cloud', 'add cluster.cloud, or leave the action out'];
+  if (wanted === 'kubernetes' || wanted === 'cloud')
     return kube !== null
       ? null
       : ['this run has no Kubernetes', 'add cluster.nodes, or leave the action out'];

@@ -43,13 +43,18 @@ const laboratory = scenarioWith({
   lab: { lanes: [{ name: 'etcd', preset: 'etcd-linearizable' }] },
 });
 
+const HOMES: Readonly<Record<string, Scenario>> = {
+  laboratory,
+  kubernetes,
+  cloud: scenarioWith({ nodes: 2, cloud: {} }),
+};
+
 function exampleOf({ verb, example }: AnyVerb): Action {
   return v.parse(actionSchema, { do: verb, ...example }) as unknown as Action;
 }
 
 describe.each(verbs.map((verb) => [verb.verb, verb] as const))('the verb %s', (_name, verb) => {
-  const home =
-    verb.on === 'laboratory' ? laboratory : verb.on === 'kubernetes' ? kubernetes : cluster;
+  const home = HOMES[verb.on] ?? cluster;
   const known = ({ cluster }: Scenario) => knownIn(cluster, []);
 
   it('goes into a link and comes back unchanged', () => {

@@ -132,6 +132,7 @@ function writeMissingFixtures(): void {
 
 function homeOf(on: AnyVerb['on']): object {
   if (on === 'laboratory') return { lab: {} };
+  if (on === 'cloud') return { nodes: 1, cloud: {} };
   return on === 'kubernetes' ? { nodes: 1 } : { clients: [{ name: 'c1' }] };
 }
 

@@ -1,13 +1,10 @@
 import type { Component } from '../../kernel/types';
-import { connect } from '../../kube/client/apiClient';
-import { candidate, isLeading } from '../../kube/client/leaderElection';
-import { recorder } from '../../kube/client/recorder';
 import type { SimPart } from '../contract';
-import { apiServersOf, certificate, type KubeSpec } from '../spec';
-import { flagsOf, type ManagerFlags } from './managerFlags';
+import { certificate, type KubeSpec } from '../spec';
 import { controllersProcess } from './sim/manager';
+import { newManager, viewControllers } from './sim/managing';
 import { asStaticPod } from './sim/staticPod';
-import type { ControllersState, ControllersView } from './types';
+import type { ControllersState } from './types';
 
 const manager = asStaticPod(controllersProcess);
 
@@ -47,55 +44,11 @@ export const controllers: SimPart = {
 };
 
 function stateOf(name: string, kube: KubeSpec, seed: number): ControllersState {
+  const { line, syncTime, mirrorOn, names } = kube.controllers;
+  const lease = 'kube-controller-manager';
   return {
-    status: 'stopped',
-    starts: 0,
-    inbox: [],
-    name,
-    epoch: kube.epoch,
-    seed,
-    release: kube.release,
-    line: kube.controllers.line,
-    syncTime: kube.controllers.syncTime,
-    flags: flagsOf({}, kube.release) as ManagerFlags, // the defaults are sound
-    failure: null,
-    node: kube.controllers.mirrorOn[kube.controllers.names.indexOf(name)] ?? '',
-    formerStarts: 0,
-    connection: connect(certificate('system:kube-controller-manager'), apiServersOf(kube)),
-    election: candidate(name, 'kube-controller-manager'),
-    recorder: recorder({ component: 'kube-controller-manager' }),
-    controlled: {},
-    controllers: {},
+    ...newManager({ name, line, lease, credentials: certificate(`system:${lease}`) }, kube, seed),
+    syncTime,
+    node: mirrorOn[names.indexOf(name)] ?? '',
   };
-}
-
-const views = new WeakMap<ControllersState, ControllersView>();
-
-function viewControllers(id: string, state: ControllersState): ControllersView {
-  const known = views.get(state);
-  if (known !== undefined) return known;
-  const { name, status, controllers, connection } = state;
-  const view: ControllersView = {
-    kind: 'controllers',
-    id,
-    line: state.line,
-    failure: state.failure?.why ?? '',
-    name,
-    status,
-    isLeading: isLeading(state),
-    controllers: Object.entries(controllers).map(([name, { queue, workers }]) => ({
-      name,
-      waiting: queue.waiting,
-      delayed: queue.delayed,
-      workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
-    })),
-    caches: Object.entries(connection.informers).map(([name, { objects, version, heardAt }]) => ({
-      name,
-      objects: objects.size,
-      version,
-      heardAt,
-    })),
-  };
-  views.set(state, view);
-  return view;
 }

@@ -93,9 +93,11 @@ export interface Heard {
   /** Position of the request among those of the sync. */
   readonly asked: number;
   readonly at: Micros;
-  readonly answer: Answer;
+  readonly answer: Answer | Reply;
   readonly caches: Caches;
 }
+/** Of a party that is no API server; `code` 0 = it has not answered. */
+export type Reply = Pick<Answer, 'code' | 'body' | 'error'>;
 
 /** As a bystander sees it. */
 export interface ControllersView {

@@ -8,7 +8,7 @@ import { requestsOf } from '../scheduler/sim/podRequests';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { newMachine } from './sim/containerd';
 import { FLEET, FLEET_BEYOND, fleet, NEW_FLEET, ofFleet } from './sim/fleet';
-import { kubeletProcess } from './sim/kubelet';
+import { kubeletProcess, rented } from './sim/kubelet';
 import { NEW_NODE } from './sim/nodeStatus';
 import { NO_PRESSURE } from './sim/pressure';
 import { cpuUse, memoryUse, sumOf } from './sim/usage';
@@ -26,7 +26,8 @@ import {
 export const kubelet: SimPart = {
   kinds: ['kubelet', FLEET],
   reacting: ({ kube }) => {
-    const one = hasFleet(kube) ? ofFleet(kubeletProcess) : kubeletProcess;
+    const own = kube?.cloud ? rented(kubeletProcess) : kubeletProcess;
+    const one = hasFleet(kube) ? ofFleet(own) : own;
     // Each is founded with the state that it needs.
     return (id) => (id === FLEET ? fleet : one) as unknown as Component;
   },
@@ -137,7 +138,7 @@ function stateOf(
 }
 
 /** Machines count from 10.0.0.11; each has 256 addresses for its pods, from 10.244.1.0 on. */
-function addressesOf(position: number): Pick<KubeletState, 'address' | 'podRange'> {
+export function addressesOf(position: number): Pick<KubeletState, 'address' | 'podRange'> {
   const [host, range] = [position + 11, position + 1];
   return {
     address: `10.0.${host >> 8}.${host & 255}`,

@@ -118,6 +118,7 @@ export function reconnected({ credentials, servers, at, sent }: Connection): Con
 
 const PROGRAMS: Readonly<Record<string, string>> = {
   controllers: 'kube-controller-manager',
+  cloud: 'cloud-controller-manager',
   scheduler: 'kube-scheduler',
 };
 

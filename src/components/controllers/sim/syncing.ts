@@ -1,6 +1,6 @@
 import { assert } from '../../../kernel/assert';
 import { chart, setup, waysOf } from '../../../kernel/machine';
-import type { Body, EventId, Micros } from '../../../kernel/types';
+import type { Body, EntityId, EventId, Micros } from '../../../kernel/types';
 import {
   type Answer,
   type Ask,
@@ -32,6 +32,7 @@ import type {
   ControllerState,
   ControllersState,
   Heard,
+  Reply,
   Syncing,
   Worker,
   WorkerStage,
@@ -52,9 +53,9 @@ export interface Controller<M = unknown> {
   /** In its events, if it has another name there. */
   readonly signs?: string;
   /** It looks at everything when it begins, and again so long after each look: that key is `ROUND`. */
-  readonly period?: Micros | NumberFlag;
+  readonly period?: Amount;
   /** How many keys it syncs at a time, or the flag that says so. */
-  readonly workers: number | NumberFlag;
+  readonly workers: Amount;
   /** After so many failures in a row it lets go of a key until something changes. */
   readonly retries: number;
   readonly limiter?: Limiter;
@@ -72,6 +73,9 @@ export interface Controller<M = unknown> {
   readonly reads?: readonly Cache[];
   sync(job: SyncContext<M>): Sync;
 }
+
+/** A function reads a flag that only another program has. */
+type Amount = number | NumberFlag | ((flags: ManagerFlags) => number);
 
 /** No object can have this key. */
 export const ROUND = '*';
@@ -119,12 +123,27 @@ export interface SyncContext<M = unknown> extends Desk<M> {
 export type Sync<T = void> = Generator<Wish, T, unknown>;
 export type Wish =
   | { readonly type: 'ask'; readonly ask: Ask }
+  | {
+      readonly type: 'party';
+      readonly to: EntityId;
+      readonly question: Body;
+      readonly timeout: Micros;
+    }
   | { readonly type: 'together'; readonly parts: readonly Sync<unknown>[] }
   | { readonly type: 'fail'; readonly error: string; readonly isFinal: boolean };
 
 export function* ask(request: Ask): Sync<Answer> {
   // The run gives an answer for each request.
   return (yield { type: 'ask', ask: request }) as Answer;
+}
+
+/** Asks somebody who is no API server. The question gets a `ticket`, which the reply has to bring back. */
+export function* askParty(to: EntityId, question: Body, timeout: Micros): Sync<Reply> {
+  return (yield { type: 'party', to, question, timeout }) as Reply;
+}
+
+export interface PartyReply extends Body, Reply {
+  readonly ticket: SyncPurpose & { readonly starts: number };
 }
 
 /** Several parts at the same time; it goes on when all of them are done. */
@@ -187,7 +206,8 @@ export function intervalOf(rate: number): Micros {
   return Math.min(Math.round(1_000_000 / rate), 1e12);
 }
 
-export function amountOf({ state }: ManagerTurn, said: number | NumberFlag): number {
+export function amountOf({ state }: ManagerTurn, said: Amount): number {
+  if (typeof said === 'function') return said(state.flags);
   return typeof said === 'number' ? said : state.flags[said];
 }
 
@@ -300,7 +320,29 @@ export function begin(turn: ManagerTurn, controller: Controller): void {
 
 /** An answer to a request of a sync. */
 export function hearSync(turn: ManagerTurn, controller: Controller, answer: Answer): void {
-  const { worker, number, asked } = answer.what as SyncPurpose; // controllers ask for nothing else
+  goOn(turn, controller, answer.what as SyncPurpose, answer); // controllers ask for nothing else
+}
+
+/** A reply may come after its timeout, or to the process that has taken the asker's place. */
+export function hearReply(turn: ManagerTurn, controller: Controller, reply: PartyReply): void {
+  const { ticket } = reply;
+  if (ticket.starts !== turn.state.starts) return;
+  turn.effects.push({ kind: 'cancel', key: timerOf(ticket) });
+  const { syncing } = workerOf(turn, controller.name, ticket.worker);
+  if (!syncing?.heard.some(({ asked }) => asked === ticket.asked))
+    goOn(turn, controller, ticket, reply);
+}
+
+function timerOf({ controller, number, asked }: SyncPurpose): string {
+  return `party/${controller}/${number}/${asked}`;
+}
+
+function goOn(
+  turn: ManagerTurn,
+  controller: Controller,
+  { worker, number, asked }: SyncPurpose,
+  answer: Heard['answer'],
+): void {
   const { syncing } = workerOf(turn, controller.name, worker);
   // The sync may have failed before: this was still on its way.
   if (syncing?.number !== number) return;
@@ -418,9 +460,10 @@ class Run implements SyncContext {
   }
 
   private grant(branch: Branch, wish: Wish): void {
-    if (wish.type === 'ask') {
+    if (wish.type === 'ask' || wish.type === 'party') {
       this.waiting.set(this.asked, branch);
-      if (this.isLive) this.send(wish.ask);
+      if (this.isLive && wish.type === 'ask') this.send(wish.ask);
+      if (this.isLive && wish.type === 'party') this.sendTo(wish);
       this.asked += 1;
     } else if (wish.type === 'fail') this.outcome = wish;
     else if (wish.parts.length === 0) this.advance(branch, []);
@@ -441,18 +484,31 @@ class Run implements SyncContext {
     if (fork.open === 0) this.advance(fork.branch, fork.results);
   }
 
+  private get purpose(): SyncPurpose {
+    const { controller, worker, syncing, asked } = this;
+    return { type: 'SYNC', controller: controller.name, worker, number: syncing.number, asked };
+  }
+
+  private sendTo({ to, question, timeout }: Extract<Wish, { type: 'party' }>): void {
+    const { turn } = this;
+    const ticket = { ...this.purpose, starts: turn.state.starts };
+    const body = { ...question, ticket };
+    turn.effects.push({ kind: 'send', to, body });
+    const error = 'context deadline exceeded';
+    const late: PartyReply = { type: 'NO_REPLY', ticket, code: 0, body: null, error };
+    wake(turn, timerOf(ticket), timeout, late);
+  }
+
   private send(wished: Ask): void {
-    const { turn, worker, asked } = this;
+    const { turn, purpose: what } = this;
     const { name, account = name } = this.controller;
     const rate = rateOf(this.controller, this.flags);
     const request = this.flags['use-service-account-credentials']
       ? { ...wished, credentials: { account } }
       : wished;
-    const { number } = this.syncing;
     const [wait, throttle] =
       rate === null ? [0, 0] : reserve(stateOf(turn, name).throttle, rate, turn.now);
     setState(turn, name, { throttle });
-    const what: SyncPurpose = { type: 'SYNC', controller: name, worker, number, asked };
     if (wait > 0) callAfter(turn, wait, request, what);
     else call(turn, request, what);
   }

@@ -7,6 +7,7 @@ import { note, processOf } from '../../../kube/daemon';
 import { unitsOf } from '../../../kube/quantity';
 import { timestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
+import { type Powered, PROVIDER } from '../../cloud/types';
 import type {
   AfflictBody,
   FillBody,
@@ -56,6 +57,25 @@ export const kubeletProcess: Component<KubeletState> = {
       ? [state, answerCall(state, event)]
       : living.react(withOutside(state, event.body), event),
 };
+
+/** On a cloud's machine: whoever switches it on or off, the provider sees it. */
+export function rented(kubelet: Component<KubeletState>): Component<KubeletState> {
+  return {
+    react(state, event) {
+      const [next, effects] = kubelet.react(state, event);
+      const isOn = event.body.type === 'START';
+      if (!isOn && (event.body as { readonly signal?: string }).signal !== 'KILL')
+        return [next, effects];
+      const body: Powered = { type: 'POWER', machine: state.spec.name, isOn };
+      // Containers that have outlived their kubelet do not outlive their machine.
+      const machine = { ...next.machine, offSince: next.machine.offSince ?? event.at };
+      return [
+        isOn ? next : { ...next, machine },
+        [...effects, { kind: 'call', to: PROVIDER, body }],
+      ];
+    },
+  };
+}
 
 /** Files and loads change whether or not the process runs. */
 function withOutside(state: KubeletState, body: { readonly type: string }): KubeletState {
