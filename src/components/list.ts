@@ -20,6 +20,7 @@ import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
 import { controllersSeen } from './controllers/observe';
 import type { ControllersView } from './controllers/types';
+import type { VigilView } from './controllers/vigil';
 import type { RevisionsView } from './etcd/browse';
 import { etcdNames } from './etcd/names';
 import { etcdSeen } from './etcd/observe';
@@ -311,6 +312,7 @@ export type ViewObject =
   | SchedulerView
   | PlacementView
   | ControllersView
+  | VigilView
   | JobsView
   | QueueView
   | ManagersView

@@ -17,6 +17,7 @@ import {
 } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
+import { heartbeats, heartbeatsPanel } from './kubelet/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
@@ -38,6 +39,7 @@ export const PANELS = [
   picture,
   pipeline,
   lanes,
+  heartbeatsPanel,
   queuePicture,
   managersPicture,
   stations,
@@ -58,6 +60,7 @@ export const FIGURES = [
   rollout,
   queue,
   managers,
+  heartbeats,
   placement,
   owners,
   jobs,

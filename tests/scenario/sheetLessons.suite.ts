@@ -6,6 +6,7 @@ import * as managers from '../../src/components/controllers/page/lanes/ManagersF
 import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
+import * as heartbeats from '../../src/components/kubelet/page/HeartbeatsFigure';
 import { fetchAnswers } from '../../src/components/list';
 import { pastFlight } from '../../src/components/observe';
 import type { History } from '../../src/player/history';
@@ -30,7 +31,7 @@ function pictureAt(
   step = history.stepAt(at + 1),
 ): string {
   const { sheets } =
-    [owners, copies, queue, managers, jobs].find(
+    [heartbeats, owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
@@ -121,6 +122,17 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(options).toContain('--leader-elect-lease-duration=15s');
 });
 
+test.each(SEEDS)('node-dies shows neither wait before the guess, nor db-0’s fate, seed %i', (seed) => {
+  const [, asked, noticed, tainted, , replaced, again, stuck, freed] = picturesOf('node-dies', seed);
+  expect(asked).toMatch(/1 min 30 s node-1 silent for \d+ s node-2 web\S+ counts as ready node-3$/);
+  expect(noticed).toMatch(/50 s NotReady/);
+  expect(tainted).toMatch(/unreachable:NoExecute .* 300 s node-3$/);
+  expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
+  expect(again).toMatch(/db-0 .* 300 s Terminating node-3$/);
+  expect(stuck).toMatch(/the name is taken node-3$/);
+  expect(freed).toMatch(/deleted .* new pod on node-[13] db-0/);
+});
+
 test('work-queue has one row for each deleted pod, and no old result beside them', () => {
   const after = taskOf('work-queue');
   expect(after(0.8).match(/a pod deleted/g)).toHaveLength(2);
@@ -151,6 +163,7 @@ test.each([
   ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
   ['work-queue', /2 missing API server Wait .* 9 wanted 7 there/],
   ['one-binary', /Copy 1 works .* Copy 2 cut off .* ✕/],
+  ['node-dies', /^(?!.*Terminating).* FullDisruption .* Nothing is evicted.* silent for 6 min/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
 ])('%s tells the result of its task only when the picture has it', (id, result) => {

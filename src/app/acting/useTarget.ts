@@ -43,6 +43,7 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   placement: 'scheduler',
   pipeline: 'apiserver',
   gate: 'apiserver',
+  heartbeats: 'node',
   workload: 'workload',
   jobs: 'workload',
 };

@@ -6,6 +6,7 @@ import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
 import { controllerOf } from './sim/caches';
+import { vigilAt } from './vigil';
 import { runAt, whyShort, workloadTurns } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
@@ -25,6 +26,7 @@ export const answers = {
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
     workloadTurns,
+    vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
   },
   scenery(moment, { figure }) {
     const view = SCENERY[figure]?.(moment) ?? null;
@@ -37,6 +39,7 @@ const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
   jobs: jobsAt,
   owners: ownersAt,
   queue: queueAt,
+  heartbeats: vigilAt,
   managers: (moment) => managersAt(moment, ownersAt(moment)),
 };
 

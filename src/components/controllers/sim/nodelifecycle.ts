@@ -96,7 +96,7 @@ const OWN = {
   NoSchedule: [UNSCHEDULABLE, ...Object.values(TAINTS).flatMap((keys) => Object.values(keys))],
 };
 
-function readyOf(object: Node | Pod | null): NodeCondition | undefined {
+export function readyOf(object: Node | Pod | null): NodeCondition | undefined {
   return object?.status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
@@ -299,7 +299,7 @@ function* check(job: SyncContext<Memory>, seen: Node, { beat, at }: Health): Syn
   const ready = readyOf(node)?.status;
   const grace = job.flags[`node-${ready === undefined ? 'startup' : 'monitor'}-grace-period`];
   if (ready !== 'Unknown' && job.now > at + grace) {
-    job.note('nodeSilent', { node: name, seconds: grace / SECOND }, beat);
+    job.note('nodeSilent', { node: name, seconds: grace / SECOND, since: at }, beat);
     const { error, body } = yield* ask(updating('nodes', silent(job, node), 'status'));
     if (error !== '') return null;
     node = body as Node;
@@ -341,7 +341,7 @@ function silent({ epoch, now }: SyncContext<Memory>, node: Node): Node {
 }
 
 /** `region/zone`; '' = it names neither (component-helpers node/topology, GetZoneKey). */
-function zoneOf({ metadata: { labels = {} } }: Node): string {
+export function zoneOf({ metadata: { labels = {} } }: Node): string {
   const region =
     labels['failure-domain.beta.kubernetes.io/region'] ?? labels['topology.kubernetes.io/region'];
   const zone =
@@ -373,7 +373,7 @@ function isDark(zones: Iterable<Zone>): boolean {
   return [...zones].some(({ state, rate }) => state === 'FullDisruption' && rate === 0);
 }
 
-function counts({ metadata }: Node): boolean {
+export function counts({ metadata }: Node): boolean {
   return metadata.labels?.['node.kubernetes.io/exclude-disruption'] === undefined;
 }
 

@@ -55,7 +55,7 @@ function hearPod({ type, object, before }: Change<Pod>, desk: Desk<Plans>): void
 }
 
 /** So many seconds a pod may stay; null = there is a taint that it does not tolerate at all. */
-function toleratedFor({ spec }: Pod, node: Node | null): number | null {
+export function toleratedFor({ spec }: Pod, node: Node | null): number | null {
   const used = noExecuteTaints(node).map((taint) =>
     spec.tolerations?.find((one) => isFor(one, taint)),
   );

@@ -1,0 +1,217 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: node-dies
+  title: { en: A node goes silent, ko: 노드가 조용해지면 }
+  summary:
+    en: Pods of a silent node are replaced after about six minutes. 50 seconds to notice, 300 of patience.
+    ko: 조용해진 노드의 파드는 약 6분 뒤에 대체돼요. 알아채는 데 50초, 기다리는 데 300초예요.
+  question: { en: A node dies. When are its pods back?, ko: 노드가 죽으면 파드는 언제 돌아올까요? }
+  topic: controllers
+  level: 2
+  minutes: 4
+seed: 42
+until: 540s
+rate: 32
+cluster:
+  etcd: { members: 1 }
+  nodes:
+    - { name: node-1, images: &images ["nginx:1.27", "redis:7"] }
+    - { name: node-2, images: *images }
+    - { name: node-3, images: *images }
+  # Single copies need no election, and its renewals would be most of these nine minutes.
+  controllers: { flags: { leader-elect: "false" } }
+  scheduler: { leaderElection: { leaderElect: false } }
+timeline:
+  # When all nodes are there, so that each gets a pod of web.
+  - at: 8s
+    do: apply
+    objects:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: web }
+        spec:
+          replicas: 3
+          selector: { matchLabels: { app: web } }
+          template:
+            metadata: { labels: { app: web } }
+            spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+      - apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: { name: db }
+        spec:
+          selector: { matchLabels: { app: db } }
+          template:
+            metadata: { labels: { app: db } }
+            spec:
+              containers: [{ name: db, image: "redis:7" }]
+              affinity:
+                nodeAffinity:
+                  preferredDuringSchedulingIgnoredDuringExecution:
+                    - weight: 100
+                      preference:
+                        matchExpressions:
+                          - { key: kubernetes.io/hostname, operator: In, values: [node-2] }
+  - { at: 40s, name: dark, do: crash, target: node-2 }
+  - { at: 460s, name: deleted, do: delete, object: node/node-2 }
+moments:
+  noticed: { when: { event: { type: nodeSilent } } }
+  planned: { when: { event: { type: evictionPlanned } } }
+  evicted: { when: { event: { type: evicted } } }
+  replaced: { when: { event: { type: bound }, after: dark } }
+  reborn: { when: { event: { type: bound, where: { pod: default/db-0 } }, after: dark } }
+poster: { moment: replaced, plus: 30s }
+expect:
+  - { at: 39s, path: pods.nodes.node-2.ready, equals: 2 }
+  - { at: 459s, path: pods.nodes.node-2.ending, equals: 2 }
+  - { at: 459s, path: pods.labels.app=web.ready, equals: 3 }
+  - { path: pods.labels.app=db.ready, equals: 1 }
+  - { path: pods.ending, equals: 0 }
+figure: heartbeats
+lesson:
+  - from: 8s
+    stop: 39s
+    lasts: 3s
+    show: [beats]
+    clauses:
+      - en: Every ten seconds each node says that it is alive.
+        ko: 노드는 십 초마다 살아 있다고 알려요.
+      - en: Each stroke is one such sign.
+        ko: 세로줄 하나가 그 신호 하나예요.
+        when: 39s
+    noteRef: C1
+  - stop: 60s
+    lasts: 2500ms
+    show: [beats, clock, pods]
+    clauses:
+      - en: node-2 falls silent.
+        ko: node-2가 조용해져요.
+      - en: A pod of the Deployment `web` is on it.
+        ko: 거기에는 디플로이먼트 `web`의 파드가 하나 있어요.
+        when: 60s
+    noteRef: C1
+    ask:
+      kind: choice
+      at: clock
+      question: { en: When does a replacement start?, ko: 대신할 파드는 언제 뜰까요? }
+      reveal: { moment: replaced }
+      options:
+        - text: { en: In a few seconds, ko: 몇 초 뒤 }
+          if: { at: 75s, path: &web pods.labels.app=web.total, equals: 4 }
+          because:
+            en: A slow network is silent for seconds, too.
+            ko: 네트워크가 느려도 몇 초는 조용해요.
+        - text: { en: After a minute, ko: 1분쯤 뒤 }
+          if: { at: 150s, path: *web, equals: 4 }
+          because:
+            en: Then it is noticed, and a second wait begins.
+            ko: 그때 알아채요. 기다림은 이제 시작이에요.
+        - text: { en: After six minutes, ko: 6분쯤 뒤 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+  - stop: { moment: noticed, plus: 2s }
+    answers: true
+    lasts: 3s
+    through: [61s]
+    show: [beats, clock, pods, grace]
+    facts:
+      grace: &grace { field: seconds, of: noticed }
+    clauses:
+      - en: First the node controller waits {grace} seconds.
+        ko: 먼저 노드 컨트롤러가 {grace}초를 기다려요.
+      - en: Only then is the node `NotReady`.
+        ko: 그제야 노드는 `NotReady`가 돼요.
+        when: { moment: noticed, plus: 2s }
+    noteRef: C1
+  - stop: { moment: noticed, plus: 5s }
+    lasts: 2s
+    show: [beats, clock, pods, grace, taints, toleration]
+    facts:
+      patience: &patience { field: seconds, of: planned }
+    clauses:
+      - en: The node gets a taint that evicts pods.
+        ko: 노드에 파드를 내보내는 taint가 붙어요.
+      - en: By default a pod tolerates it for {patience} seconds.
+        ko: 파드는 기본으로 {patience}초 동안 견뎌요.
+        when: { moment: noticed, plus: 5s }
+    noteRef: S6
+  - stop: { moment: evicted, plus: 1s }
+    lasts: 3900ms
+    clauses:
+      - en: The node might come back, so everyone waits.
+        ko: 노드가 돌아올지도 모르니 모두 기다려요.
+      - en: It does not. The pod is evicted.
+        ko: 끝내 오지 않아 파드가 축출돼요.
+        when: { moment: evicted, plus: 1s }
+    noteRef: S6
+  - stop: 425s
+    show: [beats, clock, pods, grace, taints, toleration, heirs]
+    clauses:
+      - en: A new pod starts on another node.
+        ko: 다른 노드에서 새 파드가 떠요.
+      - en: "The old one stays `Terminating`: nobody confirms its end."
+        ko: 옛 파드는 끝났다는 확인이 없어 `Terminating`으로 남아요.
+        when: 425s
+    noteRef: C3
+  - stop: 430s
+    show: [beats, clock, pods, grace, taints, toleration, heirs, stateful]
+    clauses:
+      - en: "`db-0` was on node-2 as well."
+        ko: "`db-0`도 node-2에 있었어요."
+      - en: It belongs to a StatefulSet.
+        ko: 스테이트풀셋의 파드예요.
+        when: 430s
+    noteRef: C3
+    ask:
+      kind: choice
+      at: stateful
+      question: { en: "Is it replaced, too?", ko: 이것도 대체될까요? }
+      reveal: 459s
+      options:
+        - text: { en: "Yes, like `web`", ko: "네, `web`처럼요" }
+          if: { at: reveal, path: pods.labels.app=db.active, equals: 1 }
+          because:
+            en: Two with one name could write to one disk.
+            ko: 같은 이름 둘이 한 디스크에 쓸 수 있어요.
+        - text: { en: "No", ko: 아니요 }
+          because: { en: In this run it was., ko: 이번 실행에서는 대체됐어요. }
+  - stop: 459s
+    answers: true
+    show: [beats, clock, pods, grace, taints, toleration, heirs, stateful, namesakes]
+    clauses:
+      - en: No. It may still run there,
+        ko: 아니요. 아직 돌고 있을지도 모르는데,
+      - en: and there must never be two of `db-0`.
+        ko: "`db-0`이 둘이면 안 되니까요."
+        when: 459s
+    noteRef: C3
+  - stop: 539s
+    lasts: 3s
+    clauses:
+      - en: You know it is dead, and delete the node.
+        ko: 죽은 것을 확인하고 노드를 지워요.
+        when: 470s
+      - en: Its pods are cleared away, and `db-0` starts elsewhere.
+        ko: 옛 파드가 치워지고 나서야 `db-0`이 다른 곳에서 떠요.
+        when: { moment: reborn }
+    noteRef: C3
+closing:
+  takeaway:
+    en: Pods of a silent node are replaced after about six minutes. {grace} seconds to notice, {patience} of patience.
+    ko: 조용해진 노드의 파드는 약 육 분 뒤에 대체돼요. 알아채는 데 {grace}초, 기다리는 데 {patience}초예요.
+  facts: { grace: *grace, patience: *patience }
+  note: C1
+  card:
+    en: "It calls no node. It watches their leases: a sign of life every ten seconds."
+    ko: 노드에 묻지 않고 리스를 지켜봐요. 십 초마다 오는 생존 신호예요.
+  challenge:
+    en: Switch off every node at once. Is anything evicted?
+    ko: 모든 노드를 한꺼번에 꺼 보세요. 축출이 일어날까요?
+  because:
+    en: Nothing is evicted. When all nodes are silent, the controller suspects its own connection.
+    ko: 아무것도 축출되지 않아요. 모든 노드가 조용하면 컨트롤러는 자기 연결을 의심해요.
+  deeds:
+    - label: { en: Go back and switch all off, ko: 되돌아가서 모두 끄기 }
+      at: 40s
+      after: 380s
+      rests: true
+      actions: [{ do: crash, target: node-1 }, { do: crash, target: node-3 }]

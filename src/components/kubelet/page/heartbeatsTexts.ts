@@ -1,0 +1,243 @@
+/** What stands on the strip, and what it says when it is clicked. */
+function pair(text: string, why: string) {
+  return [text, why] as const;
+}
+
+function timeIn(minute: string, second: string) {
+  return (time: number) => {
+    const [minutes, seconds] = [Math.floor(time / 60), Number((time % 60).toFixed(2))];
+    if (minutes === 0) return seconds + second;
+    return seconds === 0 ? minutes + minute : `${minutes}${minute} ${seconds}${second}`;
+  };
+}
+
+const en = {
+  empty: pair(
+    'The node controller has not heard of any node.',
+    'A node appears here when its kubelet has registered it and a controller-manager runs.',
+  ),
+  hint: 'Each stroke is a sign of life. Click anything to hear why.',
+  seconds: (seconds: number) => `${seconds} s`,
+  time: timeIn(' min', ' s'),
+  axis: 'The time since the run began. No stretch of it is shortened.',
+  watcher: 'node controller',
+  watches: 'All here is drawn as the node controller heard it. It cannot see the machines.',
+  node: 'a machine. Its kubelet tells the API server that it is alive.',
+  beats:
+    'Each stroke is a sign of life that arrived: a renewal of the node’s Lease, or now and then its whole status.',
+  silentFor: (time: string) => `silent for ${time}`,
+  replacedAfter: (time: string) => `replaced after ${time}`,
+  stopwatch: (node: string) => `Counted from the last sign of life that arrived from ${node}.`,
+  grace: (time: string) =>
+    pair(
+      `grace period: ${time}`,
+      `A node may be silent for ${time}: --node-monitor-grace-period, or --node-startup-grace-period before its first report.`,
+    ),
+  rounds: (time: string) => ` The controller looks every ${time}, hence the gaps at the ends.`,
+  toleration: (time: string) =>
+    pair(
+      `tolerates it for ${time}`,
+      `The pod may stay ${time} under the taint: its tolerationSeconds. If the taint goes before that, it is not evicted.`,
+    ),
+  /** The why, then the names. */
+  states: {
+    Unknown: [
+      'Its condition Ready is Unknown: it may be dead, or only cut off. kubectl prints NotReady.',
+      'NotReady (Ready: Unknown)',
+      'NotReady',
+    ],
+    False: ['Its kubelet itself says that it is not ready.', 'NotReady (Ready: False)', 'NotReady'],
+    deleted: [
+      'The Node was deleted. The pod garbage collector waits 40 to 60 s, then removes its pods.',
+      'node deleted',
+      'deleted',
+    ],
+    ready: [
+      'Ready is what its kubelet said last. That stands until the node is NotReady.',
+      'counts as ready',
+      'ready',
+    ],
+    unready: ['It is not ready, so no Service sends requests to it.', 'not ready'],
+    forEver: [
+      'Its toleration has no tolerationSeconds, so this taint never evicts it.',
+      'tolerates it for ever',
+      '∞',
+    ],
+    ghost: [
+      'It was told to go. It stays in the list until its kubelet confirms the end, which a silent one cannot.',
+      'Terminating',
+    ],
+  },
+  taint: 'NoSchedule keeps new pods away. NoExecute also evicts those that are there.',
+  pod: (owner: string): string =>
+    owner ? `a pod on this node, owned by a ${owner}.` : 'a pod on this node, without an owner.',
+  heir: (node: string) =>
+    pair(
+      node ? `new pod on ${node}` : 'new pod, no node yet',
+      'Pods never move. This is the next one that the same owner made.',
+    ),
+  nameTaken: pair(
+    'no new pod: the name is taken',
+    'A StatefulSet has at most one pod of each name. The old one has to be gone first.',
+  ),
+  noHeir: pair('no new pod', 'No owner has made another in its place.'),
+  morePods: (count: number) =>
+    pair(`+ ${count} more on this node`, 'Click the node’s name to see up to 30 of its pods.'),
+  moreNodes: (count: number, down: number) =>
+    pair(
+      `+ ${count} more, ${down} of them not ready`,
+      'Nodes in trouble are drawn first. Choose any other in the toolbar to see it here.',
+    ),
+  zone: (name: string) => `zone ${name}`,
+  noZone: 'no zone',
+  readyOf: (ready: number, size: number) => `${ready} of ${size} ready`,
+  pace: (time: string) => `NoExecute for one node in ${time} at most`,
+  halted: 'eviction rate 0',
+  zoneRule:
+    'FullDisruption: no node is ready. PartialDisruption: at least three are not, and their share has reached --unhealthy-zone-threshold.',
+  holds: {
+    allDown: pair(
+      'Nothing is evicted: no node at all is ready.',
+      'Then the fault is more likely its own connection. It even takes its NoExecute taints back.',
+    ),
+    small: pair(
+      'No further node loses its pods: too much of a small zone is down.',
+      'Up to --large-cluster-size-threshold nodes the rate is 0 then. Taints that are there already stay.',
+    ),
+    slow: pair(
+      'Eviction is slowed: too much of this zone is down.',
+      'In a large zone --secondary-node-eviction-rate holds then.',
+    ),
+    noRate: pair(
+      'No further node loses its pods: the rate is set to 0.',
+      'See --node-eviction-rate and --secondary-node-eviction-rate.',
+    ),
+    turns: pair(
+      'Nodes wait for their turn to get NoExecute.',
+      '--node-eviction-rate keeps all their pods from moving at once.',
+    ),
+  },
+  noManager: 'No controller-manager leads: nothing is heard, and nothing is evicted.',
+  switchedOff: (name: string) => `${name} is switched off: silence evicts nothing.`,
+  anew: 'When it works again, both waits begin anew.',
+  off: (name: string) => `Switch ${name} off`,
+  on: (name: string) => `Switch ${name} on`,
+  outOfService: 'Taint out-of-service',
+  inService: 'Remove out-of-service',
+};
+
+export type Words = typeof en;
+
+const ko: Words = {
+  empty: pair(
+    '노드 컨트롤러가 아는 노드가 없어요.',
+    'kubelet이 노드를 등록하고 controller-manager가 돌면 여기에 나타나요.',
+  ),
+  hint: '세로줄 하나가 생존 신호 하나예요. 무엇이든 누르면 이유가 나와요.',
+  seconds: (seconds) => `${seconds}초`,
+  time: timeIn('분', '초'),
+  axis: '실행을 시작한 뒤 흐른 시간이에요. 줄여 그린 구간은 없어요.',
+  watcher: '노드 컨트롤러',
+  watches: '모두 노드 컨트롤러가 들은 대로 그렸어요. 컨트롤러는 머신을 직접 보지 못해요.',
+  node: '머신이에요. kubelet이 살아 있다고 API 서버에 알려요.',
+  beats: '세로줄은 도착한 생존 신호예요. 노드의 리스 갱신이고, 가끔은 전체 상태 보고예요.',
+  silentFor: (time) => `${time}째 조용함`,
+  replacedAfter: (time) => `${time} 만에 대체`,
+  stopwatch: (node) => `${node}에서 마지막 생존 신호가 온 때부터 쟀어요.`,
+  grace: (time) =>
+    pair(
+      `유예 시간 ${time}`,
+      `노드는 ${time}까지 조용해도 돼요. --node-monitor-grace-period이고, 첫 보고 전에는 --node-startup-grace-period예요.`,
+    ),
+  rounds: (time) => ` 컨트롤러가 ${time}마다 확인해서 양 끝에 틈이 생겨요.`,
+  toleration: (time) =>
+    pair(
+      `${time} 동안 견딤`,
+      `파드는 taint를 ${time} 동안 견뎌요(tolerationSeconds). 그 전에 taint가 사라지면 축출되지 않아요.`,
+    ),
+  states: {
+    Unknown: [
+      'Ready 컨디션이 Unknown이에요. 죽었는지 끊겼을 뿐인지 몰라요. kubectl에는 NotReady로 나와요.',
+      'NotReady (Ready: Unknown)',
+      'NotReady',
+    ],
+    False: ['kubelet이 스스로 준비되지 않았다고 알렸어요.', 'NotReady (Ready: False)', 'NotReady'],
+    deleted: [
+      '노드가 지워졌어요. 파드 가비지 컬렉터가 40~60초 기다린 뒤 그 파드들을 치워요.',
+      '노드 삭제됨',
+      '삭제됨',
+    ],
+    ready: [
+      'kubelet이 마지막으로 알린 상태예요. 노드가 NotReady가 될 때까지 그대로예요.',
+      '준비된 것으로 봄',
+      '준비됨',
+    ],
+    unready: ['준비되지 않아서 서비스가 요청을 보내지 않아요.', '준비 안 됨'],
+    forEver: [
+      '톨러레이션에 tolerationSeconds가 없어서 이 taint로는 축출되지 않아요.',
+      '끝없이 견딤',
+      '∞',
+    ],
+    ghost: [
+      '나가라는 말을 들었어요. kubelet이 끝났다고 확인해야 목록에서 사라지는데, 조용한 kubelet은 그러지 못해요.',
+      'Terminating',
+    ],
+  },
+  taint: 'NoSchedule은 새 파드를 막고, NoExecute는 있던 파드도 내보내요.',
+  pod: (owner) => `이 노드의 파드예요. ${owner ? `소유자: ${owner}.` : '소유자는 없어요.'}`,
+  heir: (node) =>
+    pair(
+      node ? `${node}에 새 파드` : '새 파드, 아직 노드 없음',
+      '파드는 옮겨 가지 않아요. 같은 소유자가 그다음에 만든 파드예요.',
+    ),
+  nameTaken: pair(
+    '새 파드 없음: 이름이 사용 중',
+    '스테이트풀셋에는 이름마다 파드가 하나뿐이에요. 옛 파드가 먼저 사라져야 해요.',
+  ),
+  noHeir: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
+  morePods: (count) =>
+    pair(`+ 이 노드에 ${count}개 더`, '노드 이름을 누르면 파드를 30개까지 볼 수 있어요.'),
+  moreNodes: (count, down) =>
+    pair(
+      `+ 노드 ${count}개 더, 그중 ${down}개는 준비 안 됨`,
+      '문제가 있는 노드부터 그려요. 다른 노드는 도구 막대에서 고르면 나와요.',
+    ),
+  zone: (name) => `존 ${name}`,
+  noZone: '존 없음',
+  readyOf: (ready, size) => `${size}개 중 ${ready}개 준비됨`,
+  pace: (time) => `NoExecute는 ${time}에 노드 하나까지`,
+  halted: '축출 속도 0',
+  zoneRule:
+    'FullDisruption은 준비된 노드가 없을 때, PartialDisruption은 준비 안 된 노드가 셋 이상이고 비율이 --unhealthy-zone-threshold에 닿을 때예요.',
+  holds: {
+    allDown: pair(
+      '아무것도 축출하지 않아요. 준비된 노드가 하나도 없어요.',
+      '이럴 때는 자기 연결이 문제일 가능성이 더 커요. 붙였던 NoExecute도 거둬요.',
+    ),
+    small: pair(
+      '노드를 더 비우지 않아요. 작은 존에서 너무 많이 멈췄어요.',
+      '노드 수가 --large-cluster-size-threshold 이하면 속도가 0이 돼요. 이미 붙은 taint는 남아요.',
+    ),
+    slow: pair(
+      '축출을 늦춰요. 이 존에서 너무 많이 멈췄어요.',
+      '큰 존에서는 이때 --secondary-node-eviction-rate를 따라요.',
+    ),
+    noRate: pair(
+      '노드를 더 비우지 않아요. 속도가 0으로 설정됐어요.',
+      '--node-eviction-rate와 --secondary-node-eviction-rate를 보세요.',
+    ),
+    turns: pair(
+      '노드들이 NoExecute를 받을 차례를 기다려요.',
+      '--node-eviction-rate가 파드가 한꺼번에 몰리는 것을 막아요.',
+    ),
+  },
+  noManager: '리더인 controller-manager가 없어요. 듣지도, 축출하지도 않아요.',
+  switchedOff: (name) => `${name}가 꺼져 있어서 노드가 조용해도 축출하지 않아요.`,
+  anew: '다시 일하기 시작하면 두 기다림 모두 처음부터 세요.',
+  off: (name) => `${name} 끄기`,
+  on: (name) => `${name} 켜기`,
+  outOfService: 'out-of-service 붙이기',
+  inService: 'out-of-service 떼기',
+};
+
+export const texts = { en, ko };
