@@ -76,12 +76,13 @@ lesson:
     clauses:
       - en: Every ten seconds each node says that it is alive.
         ko: 노드는 십 초마다 살아 있다고 알려요.
-      - en: Each stroke is one such sign.
-        ko: 세로줄 하나가 그 신호 하나예요.
+      - en: The node controller listens: one stroke for each sign.
+        ko: 노드 컨트롤러가 들은 신호가 세로줄 하나씩이에요.
         when: 39s
     noteRef: C1
   - stop: 60s
-    lasts: 2500ms
+    lasts: 3s
+    through: [40s]
     show: [beats, clock, pods]
     clauses:
       - en: node-2 falls silent.
@@ -116,8 +117,8 @@ lesson:
     facts:
       grace: &grace { field: seconds, of: noticed }
     clauses:
-      - en: First the node controller waits {grace} seconds.
-        ko: 먼저 노드 컨트롤러가 {grace}초를 기다려요.
+      - en: There are two waits. The first is {grace} seconds of silence.
+        ko: 기다림은 두 번이에요. 먼저 {grace}초 동안 신호를 기다려요.
       - en: Only then is the node `NotReady`.
         ko: 그제야 노드는 `NotReady`가 돼요.
         when: { moment: noticed, plus: 2s }
@@ -130,8 +131,8 @@ lesson:
     clauses:
       - en: The node gets a taint that evicts pods.
         ko: 노드에 파드를 내보내는 taint가 붙어요.
-      - en: By default a pod tolerates it for {patience} seconds.
-        ko: 파드는 기본으로 {patience}초 동안 견뎌요.
+      - en: "The second wait: by default they tolerate it for {patience} seconds."
+        ko: 두 번째 기다림이에요. 파드는 기본으로 {patience}초 동안 견뎌요.
         when: { moment: noticed, plus: 5s }
     noteRef: S6
   - stop: { moment: evicted, plus: 1s }
@@ -211,7 +212,7 @@ closing:
     ko: 아무것도 축출되지 않아요. 모든 노드가 조용하면 컨트롤러는 자기 연결을 의심해요.
   deeds:
     - label: { en: Go back and switch all off, ko: 되돌아가서 모두 끄기 }
-      at: 40s
+      at: 39500ms
       after: 380s
       rests: true
-      actions: [{ do: crash, target: node-1 }, { do: crash, target: node-3 }]
+      actions: [{ do: crash, target: node-1 }, { do: crash, target: node-2 }, { do: crash, target: node-3 }]

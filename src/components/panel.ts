@@ -27,7 +27,7 @@ export interface Panel<Name extends string = string> extends Part {
   readonly foot?: Part;
   /** The panel that it takes turns with: a word beside the deeds leads from each to the other. */
   readonly insteadOf?: string;
-  /** It is this figure, live: the task of a lesson that is told on it opens here. Other runs have no word for it. */
+  /** It is this figure, live: the task of a lesson that is told on it opens here. Other runs have no word for it, unless it is `asked`. */
   readonly figure?: string;
   /** The map does not draw what that figure is about, so Explore keeps the picture at every step. */
   readonly isOnlyView?: boolean;

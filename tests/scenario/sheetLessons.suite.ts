@@ -122,16 +122,24 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(options).toContain('--leader-elect-lease-duration=15s');
 });
 
-test.each(SEEDS)('node-dies shows neither wait before the guess, nor db-0’s fate, seed %i', (seed) => {
-  const [, asked, noticed, tainted, , replaced, again, stuck, freed] = picturesOf('node-dies', seed);
-  expect(asked).toMatch(/1 min 30 s node-1 silent for \d+ s node-2 web\S+ counts as ready node-3$/);
-  expect(noticed).toMatch(/50 s NotReady/);
-  expect(tainted).toMatch(/unreachable:NoExecute .* 300 s node-3$/);
-  expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
-  expect(again).toMatch(/db-0 .* 300 s Terminating node-3$/);
-  expect(stuck).toMatch(/the name is taken node-3$/);
-  expect(freed).toMatch(/deleted .* new pod on node-[13] db-0/);
-});
+test.each(SEEDS)(
+  'node-dies shows neither wait before the guess, nor db-0’s fate, seed %i',
+  (seed) => {
+    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = picturesOf(
+      'node-dies',
+      seed,
+    );
+    expect(asked).toMatch(
+      /1 min 30 s node-1 silent for \d+ s node-2 web\S+ counts as ready node-3$/,
+    );
+    expect(noticed).toMatch(/50 s NotReady/);
+    expect(tainted).toMatch(/unreachable:NoExecute .* 300 s node-3$/);
+    expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
+    expect(again).toMatch(/db-0 .* 300 s Terminating a new pod\? node-3$/);
+    expect(stuck).toMatch(/the name is taken node-3$/);
+    expect(freed).toMatch(/deleted .* new pod on node-[13] db-0/);
+  },
+);
 
 test('work-queue has one row for each deleted pod, and no old result beside them', () => {
   const after = taskOf('work-queue');

@@ -43,7 +43,7 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   placement: 'scheduler',
   pipeline: 'apiserver',
   gate: 'apiserver',
-  heartbeats: 'node',
+  heartbeats: 'kubelet',
   workload: 'workload',
   jobs: 'workload',
 };

@@ -2,7 +2,13 @@ import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'reac
 import type { Clause, LessonStep, Topic } from '../../scenario/types';
 import { type Lang, secondLang } from '../../store/view';
 import { termsBefore, termsIn, withTerms } from '../../ui/glossary';
-import { chooseFrom, type Facts, renderNarration, type Segment } from '../../ui/narration';
+import {
+  chooseFrom,
+  type Facts,
+  plainText,
+  renderNarration,
+  type Segment,
+} from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
 import { Words } from './Sentence';
 import { questionOf } from './segments';
@@ -17,6 +23,7 @@ export function Told() {
   const isBoth = useOrreryState(({ view }) => view.bothLanguages);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const closing = useOrreryState(({ run }) => run?.input.scenario.closing ?? null);
+  const lastFacts = useOrreryState(({ run }) => run?.lesson.closing);
   const step = useScreen((screen) => screen.step);
   const told = useScreen(({ shot }) => shot?.told ?? Number.POSITIVE_INFINITY);
   const isOver = useScreen(({ state }) => state === 'over');
@@ -52,7 +59,7 @@ export function Told() {
           data-step={shown + 1}
         >
           {shown === lesson?.length
-            ? closing?.takeaway[one]
+            ? plainText(renderNarration(closing?.takeaway[one] ?? '', lastFacts ?? {}, one))
             : clauses.map((clause, index) => (
                 <Fragment key={keyOf(clause)}>
                   <span className={isAnswering || index < told ? '' : 'later'}>

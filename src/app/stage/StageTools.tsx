@@ -35,8 +35,9 @@ function Views() {
     stagedPanels(state).some(({ name }) => sharePlace(name, 'cluster')),
   );
   const [isOpen, setOpen] = useState(false);
-  const words = (ofFigures: boolean) =>
-    PANELS.filter(({ figure }) => (figure !== undefined) === ofFigures).map((other) => (
+  const told = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
+  const words = (ofLesson: boolean) =>
+    PANELS.filter(({ figure }) => (figure === told) === ofLesson).map((other) => (
       <CounterpartWord key={other.name} other={other} />
     ));
   const others = (
@@ -73,7 +74,11 @@ function CounterpartWord({ other }: { other: Panel<PanelName> }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const isOffered = useOrreryState((state) => {
     const staged = stagedPanels(state);
-    if (other.figure !== undefined && other.figure !== state.run?.input.scenario.figure)
+    if (
+      other.figure !== undefined &&
+      !other.asked &&
+      other.figure !== state.run?.input.scenario.figure
+    )
       return false;
     return !staged.includes(other) && staged.some(({ name }) => sharePlace(name, other.name));
   });

@@ -301,7 +301,8 @@ class Heard {
     }
     if (kind === 'dropped' || !to.startsWith('controllers/')) return;
     const when = { id, at: at / SECOND };
-    const ends = body.type === 'STOP' || notes.some(({ reason }) => reason === 'exited');
+    const ends =
+      ['STOP', 'FLAGS'].includes(body.type) || notes.some(({ reason }) => reason === 'exited');
     if (ends || body.type === 'PAUSE') this.deaf.add(to);
     else if (notes.length > 0 || body.type === 'RESUME') this.deaf.delete(to);
     if (ends && to === this.planner) this.dropPlans(when);

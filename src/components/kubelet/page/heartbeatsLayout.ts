@@ -34,6 +34,7 @@ interface Row {
 
 /** Seconds from edge to edge and between two rulings. Few, so that the picture seldom changes its scale. */
 const SCALES = [
+  [45, 10],
   [120, 30],
   [240, 60],
   [600, 60],
@@ -56,7 +57,7 @@ export function stripLayout(
     .flatMap(({ course }): readonly Stretch[] => course)
     .filter(({ state, to }) => show.has(state) && (to ?? Infinity) > now)
     .map(({ from, allowed = 0 }) => from + allowed);
-  const reach = Math.max(now, ...dues) - since;
+  const reach = Math.max(now, ...dues, show.has('clock') ? 60 : 0) - since;
   const [span, step] = SCALES.find(([seconds]) => reach <= seconds * 0.95) ?? WIDEST;
   const isNarrow = width < 520;
   const left = isNarrow ? 1 : type * 8.5;
@@ -213,7 +214,14 @@ interface Dress {
 }
 
 /** A stretch as far as it has come. A wait fills an outline that is as long as it may last. */
-function bar(setting: Setting, lane: Area, owner: string, stretch: Stretch, dress: Dress): Mark[] {
+function bar(
+  setting: Setting,
+  lane: Area,
+  owner: string,
+  stretch: Stretch,
+  dress: Dress,
+  isLast = false,
+): Mark[] {
   const { now, view, type, small, width, xOf } = setting;
   const { from, to, allowed } = stretch;
   const { look, names, why, ink = '' } = dress;
@@ -237,8 +245,8 @@ function bar(setting: Setting, lane: Area, owner: string, stretch: Stretch, dres
   }
   const words = within(at.width);
   const own = mark(key, `${look} cell`, at, why, words);
-  if (words.length > 0 || !isOpen) return [own];
-  // It has only begun: its name stands where it will be.
+  if (words.length > 0 || !(isOpen || isLast)) return [own];
+  // It is too short for its name, and nothing follows it yet.
   const ahead = { ...at, x: at.x + at.width, width: width - at.x - at.width };
   const name = fitted(names, [type, small], ahead.width - 6, { x: 6, y, look: ink });
   return [own, mark(`${key} name`, 'plain', ahead, why, name)];
@@ -259,7 +267,7 @@ function nodeRows(setting: Setting, node: NodeStrip, isTimed: boolean): Row[] {
       line(
         `${id} beat ${i}`,
         area(xOf(time), lane.y + lane.height * 0.15, 0, lane.height * 0.7),
-        'pulse',
+        setting.isNarrow ? 'pulse fine' : 'pulse',
       ),
     ),
   ];
@@ -281,7 +289,7 @@ function nodeRows(setting: Setting, node: NodeStrip, isTimed: boolean): Row[] {
     ...(isTimed ? [stopwatch(setting, node)] : []),
     { layer: 'beats', draw: own },
     ...(node.taints.length > 0 ? [{ layer: 'taints', draw: taints }] : []),
-    ...node.pods.flatMap((pod) => podRows(setting, pod)),
+    ...node.pods.flatMap((pod) => podRows(setting, pod, node.silentSince !== null)),
     ...(node.morePods > 0
       ? [remark(setting, 'pods', `more ${id}`, ...say.morePods(node.morePods))]
       : []),
@@ -312,7 +320,11 @@ function dressOf(
   return { look: 'barrier', ink: 'strong', names: [name, time], why: why + rounds };
 }
 
-function podRows(setting: Setting, { heir, ...pod }: NodeStrip['pods'][number]): Row[] {
+function podRows(
+  setting: Setting,
+  { heir, ...pod }: NodeStrip['pods'][number],
+  isSilent: boolean,
+): Row[] {
   const { say, show, now, type, small, xOf } = setting;
   const isStateful = pod.owner === 'StatefulSet';
   const life = (lane: Area, key: string, one: PodStrip, why: string) => [
@@ -325,14 +337,23 @@ function podRows(setting: Setting, { heir, ...pod }: NodeStrip['pods'][number]):
       why,
       one === pod && heir?.key === pod.key ? key : `pod/${one.key}`,
     ),
-    ...one.course.flatMap(({ allowed, ...stretch }) => {
+    ...one.course.flatMap(({ allowed, ...stretch }, i) => {
       const told =
         allowed === undefined
           ? stretch
           : show.has('toleration')
             ? { ...stretch, allowed }
             : { ...stretch, state: 'unready' as const };
-      return bar(setting, lane, key, told, dressOf(setting, told));
+      const dress = dressOf(setting, told);
+      const doubted = one === pod && isSilent && told.state === 'ready' ? [say.believed] : [];
+      return bar(
+        setting,
+        lane,
+        key,
+        told,
+        { ...dress, names: [...doubted, ...dress.names] },
+        i === one.course.length - 1,
+      );
     }),
   ];
   const own: Row = {
@@ -344,11 +365,13 @@ function podRows(setting: Setting, { heir, ...pod }: NodeStrip['pods'][number]):
   function successor(lane: Area): Mark[] {
     const key = `heir ${pod.uid}`;
     const born = heir?.course[0]?.from ?? Infinity;
-    const isBorn = heir !== null && born <= now;
-    const [text, why] = isBorn ? say.heir(heir.node) : isStateful ? say.nameTaken : say.noHeir;
+    const isAsked = isStateful && !show.has('namesakes');
+    const isBorn = !isAsked && heir !== null && born <= now;
+    const lack = isStateful && ghost && (ghost.to ?? Infinity) > now ? say.nameTaken : say.noHeir;
+    const [text, why] = isAsked ? say.asked : isBorn ? say.heir(heir.node) : lack;
     const x = xOf(Math.min(born, now));
     const room = { ...lane, width: x - lane.x };
-    const look = `right strong ${isBorn ? '' : 'no'}`;
+    const look = `right strong ${isBorn || isAsked ? '' : 'no'}`;
     const words = fitted([text, heir?.node ?? '✕'], [type, small], room.width - 8, {
       x: room.width - 8,
       y: lane.height / 2,
@@ -359,7 +382,7 @@ function podRows(setting: Setting, { heir, ...pod }: NodeStrip['pods'][number]):
       ...(isBorn ? life(lane, key, heir, why) : []),
     ];
   }
-  return [own, { layer: isStateful ? 'namesakes' : 'heirs', draw: successor }];
+  return [own, { layer: isStateful ? 'stateful' : 'heirs', draw: successor }];
 }
 
 /** Measures from a node's last sign of life up to now, or to the first replacement. */

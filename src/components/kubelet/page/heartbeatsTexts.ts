@@ -54,7 +54,6 @@ const en = {
     ],
     ready: [
       'Ready is what its kubelet said last. That stands until the node is NotReady.',
-      'counts as ready',
       'ready',
     ],
     unready: ['It is not ready, so no Service sends requests to it.', 'not ready'],
@@ -80,6 +79,8 @@ const en = {
     'no new pod: the name is taken',
     'A StatefulSet has at most one pod of each name. The old one has to be gone first.',
   ),
+  believed: 'counts as ready',
+  asked: pair('a new pod?', 'Guess first; then it is drawn here.'),
   noHeir: pair('no new pod', 'No owner has made another in its place.'),
   morePods: (count: number) =>
     pair(`+ ${count} more on this node`, 'Click the node’s name to see up to 30 of its pods.'),
@@ -169,7 +170,6 @@ const ko: Words = {
     ],
     ready: [
       'kubelet이 마지막으로 알린 상태예요. 노드가 NotReady가 될 때까지 그대로예요.',
-      '준비된 것으로 봄',
       '준비됨',
     ],
     unready: ['준비되지 않아서 서비스가 요청을 보내지 않아요.', '준비 안 됨'],
@@ -194,6 +194,8 @@ const ko: Words = {
     '새 파드 없음: 이름이 사용 중',
     '스테이트풀셋에는 이름마다 파드가 하나뿐이에요. 옛 파드가 먼저 사라져야 해요.',
   ),
+  believed: '준비된 것으로 봄',
+  asked: pair('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
   noHeir: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
   morePods: (count) =>
     pair(`+ 이 노드에 ${count}개 더`, '노드 이름을 누르면 파드를 30개까지 볼 수 있어요.'),

@@ -39,10 +39,18 @@ function stripOf(count: number, timeline: readonly object[], objects: readonly o
 
 const crash = (target: string) => ({ at: '9s', do: 'crash', target });
 const tolerating = (seconds: object) =>
-  web(1, 'nginx:1', { nodeName: 'n1', tolerations: [{ operator: 'Exists', effect: 'NoExecute', ...seconds }] });
+  web(1, 'nginx:1', {
+    nodeName: 'n1',
+    tolerations: [{ operator: 'Exists', effect: 'NoExecute', ...seconds }],
+  });
 
 test('bars are as long as the flag and the toleration say, and a restarted manager counts anew', () => {
-  const restart = { at: '50s', do: 'flags', target: 'controller-manager', set: { 'node-monitor-grace-period': '30s' } };
+  const restart = {
+    at: '50s',
+    do: 'flags',
+    target: 'controller-manager',
+    set: { 'node-monitor-grace-period': '30s' },
+  };
   const back = { at: '65s', do: 'restart', target: 'n1' };
   const at = stripOf(2, [crash('n1'), restart, back], [tolerating({ tolerationSeconds: 60 })]);
   const widthOf = (key: RegExp) => at(45).marks.find((one) => key.test(one.key))?.width ?? 0;
@@ -57,7 +65,10 @@ test('bars are as long as the flag and the toleration say, and a restarted manag
   expect(waits(79)?.at(-1)?.to).toBeGreaterThan(65);
   expect(at(79).node).toMatchObject({
     silentSince: null,
-    course: [{ state: 'grace', allowed: 20 }, { state: 'Unknown', to: expect.any(Number) }],
+    course: [
+      { state: 'grace', allowed: 20 },
+      { state: 'Unknown', to: expect.any(Number) },
+    ],
   });
 });
 
@@ -70,7 +81,10 @@ test('it says who waits for a turn, and who tolerates for ever', () => {
 });
 
 test('of many nodes it draws the silent and the chosen, and says why their pods stay', () => {
-  const at = stripOf(14, [6, 7, 8, 9, 10, 11, 12, 13, 14].map((i) => crash(`n${i}`)));
+  const at = stripOf(
+    14,
+    [6, 7, 8, 9, 10, 11, 12, 13, 14].map((i) => crash(`n${i}`)),
+  );
   expect(at(0).words).toBe(texts.en.empty[0]);
   expect(at(50, 'n5').words).toMatch(
     /5 of 14 ready · PartialDisruption · eviction rate 0 .* small zone is down. n1 n2 n5 .* n14 .* 2 more, 0 of/,
