@@ -106,7 +106,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             apiserver: apiserverOf(raw.apiserver),
             scheduler: schedulerOf(raw.scheduler),
             controllers: controllersOf(raw.controllers, Boolean(raw.cloud)),
-            ...(raw.cloud && { cloud: cloudOf(raw.cloud) }),
+            ...(raw.cloud && { cloud: cloudOf(raw.cloud, raw.controllers.flags['cluster-cidr']) }),
             kubelets,
             ...(raw.metrics && { hasMetrics: true }),
           },

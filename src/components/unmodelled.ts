@@ -2,6 +2,7 @@ import { nanosOf } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/release';
 import { FLAG_NAMES, removedIn } from './apiserver/commandLine';
 import { isForManager } from './apiserver/verbs';
+import { CLOUD_FLAGS } from './cloud/schema';
 import type { Refused } from './contract';
 import { MANAGER_FLAGS } from './controllers/flagNames';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
@@ -431,19 +432,28 @@ interface Written {
   readonly timeline: readonly { readonly action: Deed }[];
 }
 
+function programOf(action: Deed) {
+  if (!isForManager(action as object)) return 'apiserver';
+  return String(action.target).startsWith('cloud') ? 'cloud' : 'manager';
+}
+
 function idleFlags(
   kube: KubeSpec | null,
-  program: 'apiserver' | 'manager',
+  program: 'apiserver' | 'manager' | 'cloud',
   flags: object,
   ...path: Refused['path']
 ): Refused[] {
-  const known: readonly string[] = program === 'manager' ? MANAGER_FLAGS : FLAG_NAMES;
+  const known: readonly string[] = {
+    apiserver: FLAG_NAMES,
+    manager: MANAGER_FLAGS,
+    cloud: CLOUD_FLAGS,
+  }[program];
   const found: Refused[] = [];
   const tell = (message: string, remedy: string) => found.push({ path, message, remedy });
   const others: string[] = [];
   for (const [name, value] of Object.entries(flags)) {
     if (value === null || known.includes(name)) continue;
-    if (kube && removedIn(kube.release, program, name))
+    if (kube && program !== 'cloud' && removedIn(kube.release, program, name))
       tell(
         `This release has no --${name} any more, so the program stops with "unknown flag"`,
         'leave it out',
@@ -480,15 +490,10 @@ export function unmodelledIn(
       idleFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
     ),
     ...idleFlags(kube, 'manager', kube?.controllers.line ?? {}, 'cluster', 'controllers'),
+    ...idleFlags(kube, 'cloud', kube?.cloud?.line ?? {}, 'cluster', 'cloud'),
     ...timeline.flatMap(({ action }, i) =>
       action.do === 'flags'
-        ? idleFlags(
-            kube,
-            isForManager(action as object) ? 'manager' : 'apiserver',
-            action.set as object,
-            'timeline',
-            i,
-          )
+        ? idleFlags(kube, programOf(action), action.set as object, 'timeline', i)
         : [],
     ),
     ...among(kube?.objects ?? []),

@@ -462,6 +462,9 @@ export interface Service extends KubeObject {
     readonly clusterIP?: string;
     readonly externalIPs?: readonly string[];
     readonly externalName?: string;
+    readonly ipFamilies?: readonly string[];
+    readonly loadBalancerClass?: string;
+    readonly loadBalancerIP?: string;
     readonly publishNotReadyAddresses?: boolean;
     readonly trafficDistribution?: string;
     readonly selector?: Labels;

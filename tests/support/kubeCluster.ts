@@ -8,7 +8,7 @@ import { aroundOf } from '../../src/components/machines';
 import type { ClusterSpec } from '../../src/components/spec';
 import type { Deed } from '../../src/components/verb';
 import { step } from '../../src/kernel/step';
-import type { SimEvent } from '../../src/kernel/types';
+import type { Component, SimEvent } from '../../src/kernel/types';
 import type { ApiResponse } from '../../src/kube/api';
 import type { Ask } from '../../src/kube/client/apiClient';
 import type { KubeObject, Status } from '../../src/kube/types';
@@ -213,6 +213,13 @@ export class KubeCluster {
     if (slot === undefined) throw new Error(`there is no ${id}`);
     const altered = entities.with(id, { ...slot, state: change(slot.state as S) });
     (this.run as { world: object }).world = { ...this.run.world, entities: altered };
+  }
+
+  /** Lets a stand-in react for an entity. */
+  recast(id: string, standIn: Component): void {
+    const { system } = this.run;
+    const components = (one: string) => (one === id ? standIn : system.components(one));
+    (this.run as { system: object }).system = { ...system, components };
   }
 
   /** Sends a request and runs until it is answered. */

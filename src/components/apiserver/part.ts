@@ -1,5 +1,6 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
+import { CLOUD_MANAGER, CLOUD_RIGHTS } from '../cloud/types';
 import type { SimPart } from '../contract';
 import { memberId } from '../etcd/members';
 import type { KubeSpec } from '../spec';
@@ -47,7 +48,7 @@ export const apiserver: SimPart = {
 
 function stateOf(
   name: string,
-  { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
+  { epoch, release, apiserver, kubelets, hasMetrics, cloud }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -72,6 +73,7 @@ function stateOf(
     },
     nodes: kubelets.map((one) => one.name),
     ...(hasMetrics && { metrics: {} }),
+    ...(cloud && { addOns: { [CLOUD_MANAGER]: CLOUD_RIGHTS } }),
     cache: NO_CACHE,
     inFlight: [],
     seating: {},

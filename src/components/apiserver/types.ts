@@ -58,6 +58,8 @@ export interface ApiServerState extends ProcessState {
   readonly etcd: EtcdConnection;
   /** Machines that there really are: a Node may be written for one that is not. */
   readonly nodes: readonly string[];
+  /** Rules of the accounts that have been installed with the cluster, by their names. */
+  readonly addOns?: Readonly<Record<string, readonly string[]>>;
   /** What each node said last of its use; absent = the cluster has no metrics. */
   readonly metrics?: Readonly<Record<string, Scraped>>;
   readonly cache: WatchCache;

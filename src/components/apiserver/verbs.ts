@@ -1,5 +1,7 @@
 import * as v from 'valibot';
 import type { Body } from '../../kernel/types';
+import { OWN_FLAGS } from '../cloud/schema';
+import { CLOUD_MANAGER } from '../cloud/types';
 import { MANAGER_FLAGS } from '../controllers/flagNames';
 import type { KubeSpec } from '../spec';
 import { suggestion } from '../suggest';
@@ -25,26 +27,31 @@ export function isForManager({ target }: Aimed): boolean {
 }
 
 function unknownManager({ target = '' }: Aimed, kube: KubeSpec | null) {
-  const names = [MANAGER, ...(kube?.controllers.names ?? [])];
+  const ofCloud = kube?.cloud ? [CLOUD_MANAGER, ...kube.cloud.names] : [];
+  const names = [MANAGER, ...(kube?.controllers.names ?? []), ...ofCloud];
   if (names.includes(target)) return null;
   return { field: 'target', message: `there is no "${target}"`, remedy: suggestion(target, names) };
 }
 
 function toServers<B extends Body>({ target }: Aimed, around: Around, body: B) {
   return around
-    .entities(isForManager({ target }) ? /^controllers\// : /^apiserver\//)
-    .filter((id) => target === undefined || target === MANAGER || id.endsWith(`/${target}`))
+    .entities(isForManager({ target }) ? /^(controllers|cloud)\// : /^apiserver\//)
+    .filter(
+      (id) =>
+        target === undefined ||
+        (isForManager({ target }) ? id.includes(`/${target}`) : id.endsWith(`/${target}`)),
+    )
     .map((to) => ({ to, body }));
 }
 
 const flags = verb('flags', {
   on: 'kubernetes',
   about:
-    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away; `audit` writes the file of --audit-policy-file anew. The server ends, and starts with them a second later. The same for a controller-manager; the target `controller-manager` means all its copies.',
+    'Changes the command line of the API server `target`, or of all: `set` has flags by their real names, null takes one away; `audit` writes the file of --audit-policy-file anew. The server ends, and starts with them a second later. The same for a controller-manager; the target `controller-manager` or `cloud-controller-manager` means all its copies.',
   example: { set: { 'allow-privileged': 'false' } },
   fields: {
     target: v.optional(name),
-    set: flagChanges([...FLAG_NAMES, ...MANAGER_FLAGS]),
+    set: flagChanges([...FLAG_NAMES, ...MANAGER_FLAGS, ...OWN_FLAGS]),
     audit: v.optional(auditPolicy),
   },
   takesRoles: false,

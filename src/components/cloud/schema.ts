@@ -38,7 +38,8 @@ export const cloud = v.strictObject({
   flags: v.optional(commandLineOf(CLOUD_FLAGS), {}),
 });
 
-export function cloudOf(raw: v.InferOutput<typeof cloud>): CloudSpec {
+/** `range` = what kube-controller-manager has been told that pods' addresses come from. */
+export function cloudOf(raw: v.InferOutput<typeof cloud>, range?: string | null): CloudSpec {
   const {
     latency = 100_000,
     provisioning = 2_000_000,
@@ -50,6 +51,9 @@ export function cloudOf(raw: v.InferOutput<typeof cloud>): CloudSpec {
     region: raw.region,
     terms: { latency, provisioning, outage, rights, quota },
     names: copiesOf(CLOUD_MANAGER, raw.replicas),
-    line: changed({ 'use-service-account-credentials': 'true' }, raw.flags),
+    line: changed(
+      { 'cluster-cidr': range ?? '10.244.0.0/16', 'use-service-account-credentials': 'true' },
+      raw.flags,
+    ),
   };
 }

@@ -7,6 +7,32 @@ import type { ControllersView, Reply } from '../controllers/types';
 export const PROVIDER = 'provider/cloud';
 export const CLOUD_MANAGER = 'cloud-controller-manager';
 
+/** A kubelet with --cloud-provider=external registers with it. */
+export const UNINITIALIZED = {
+  key: 'node.cloudprovider.kubernetes.io/uninitialized',
+  value: 'true',
+  effect: 'NoSchedule',
+} as const;
+
+/** Labels that only the provider can give a node, each with its beta name. */
+export const ZONAL = {
+  instanceType: ['node.kubernetes.io/instance-type', 'beta.kubernetes.io/instance-type'],
+  zone: ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'],
+  region: ['topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/region'],
+} as const;
+
+/** The ClusterRole that kubernetes.io gives a cloud-controller-manager, and its Lease; written as in `bootstrapPolicy.json`. */
+export const CLOUD_RIGHTS = [
+  'create,patch,update  events',
+  '*  nodes',
+  'patch  nodes/status',
+  'list,watch  services',
+  'patch,update  services/status',
+  'create  serviceaccounts',
+  'get,list,update,watch  persistentvolumes',
+  'create,get,update coordination.k8s.io leases',
+];
+
 /** What a provider has; rights and quotas go by these. */
 export const WARES = ['machines', 'routes', 'loadBalancers', 'volumes'] as const;
 export type Ware = (typeof WARES)[number];
@@ -48,7 +74,8 @@ export interface Machine {
 export interface Route {
   readonly targetNode: string;
   readonly destinationCIDR: string;
-  readonly targetNodeAddresses: readonly string[];
+  /** A provider lists them only if its routes lead to addresses (EnableNodeAddresses); ours lead to machines. */
+  readonly targetNodeAddresses?: readonly string[];
   /** Its machine has been deleted. */
   readonly blackhole?: true;
 }

@@ -7,7 +7,7 @@ import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './flagNames';
 
 /** What a starting kube-controller-manager makes of its command line. Defaults and errors are recorded from 1.34.3. */
 
-function int32(text: string): number | Error {
+export function int32(text: string): number | Error {
   const value = whole(text);
   if (value instanceof Error || value === (value | 0)) return value;
   return new Error(`strconv.ParseInt: parsing "${text}": value out of range`);
@@ -19,7 +19,7 @@ function fraction(text: string): number | Error {
 }
 
 /** A real loop without a pause burns a processor; here it would hold the run up. So 100 ms at least. */
-function period(text: string): number | Error {
+export function period(text: string): number | Error {
   const value = goDuration(text);
   return value instanceof Error ? value : Math.max(value, 100_000);
 }

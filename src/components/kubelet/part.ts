@@ -121,6 +121,7 @@ function stateOf(
     seed,
     release: kube.release,
     ...addressesOf(position),
+    ...(kube.cloud && { isInCloud: true }),
     ...(/^[1t]/i.test(kube.controllers.line['allocate-node-cidrs'] ?? '') && { podRange: '' }),
     connection: connect(user, apiServersOf(kube), position),
     recorder: recorder({ component: 'kubelet', host: spec.name }),

@@ -163,6 +163,7 @@ const node = v.strictObject({
   ),
   /** On its disk from the start. */
   images: v.optional(v.array(v.string('write an image such as nginx:1.27')), []),
+  readyAfter: v.optional(span),
   /** It is off until `restart` switches it on. */
   later: v.optional(v.boolean('write true or false'), false),
 });
@@ -206,6 +207,7 @@ export function kubeletsOf(
       images,
       pulled: rest.images,
       joinsLater: rest.later,
+      ...(rest.readyAfter && { readyAfter: rest.readyAfter }),
       capacity,
       eviction: evictionOf(rest.eviction, capacity),
       labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },

@@ -32,6 +32,8 @@ export interface KubeletSpec {
   readonly pulled: readonly string[];
   /** Nobody knows of it until it is switched on. */
   readonly joinsLater: boolean;
+  /** So long after each start its network plugin is not there, and the node not Ready. */
+  readonly readyAfter?: Micros;
   readonly eviction: {
     readonly thresholds: readonly Threshold[];
     /** So long a condition outlasts its cause. */
@@ -180,6 +182,8 @@ export interface KubeletState extends ProcessState {
   /** Of the machine, and of its pods: `10.244.1.0/24`; '' = its network plugin takes the Node's `podCIDR`. */
   readonly address: string;
   readonly podRange: string;
+  /** --cloud-provider=external: where it stands and which addresses it has is for others to say. */
+  readonly isInCloud?: true;
   /** Nodes that have a machine: only these can be reached. */
   readonly neighbours: readonly string[];
   readonly connection: Connection;
@@ -214,6 +218,8 @@ export interface KillContainerBody {
 
 /** What the kubelet has told of its node, and when it does so again. */
 export interface NodeKeeping {
+  /** Until `readyAfter` is over. */
+  readonly lacksPlugin?: boolean;
   readonly isRegistered: boolean;
   /** Failed tries to register, in a row. */
   readonly failures: number;

@@ -65,12 +65,24 @@ export const serviceKind = kind({
       replaced(spec, { ports, sessionAffinityConfig } as Partial<Spec>),
     );
   },
+  statusDefaulted: (object) => {
+    const { status } = object as Service;
+    const ingress = status?.loadBalancer?.ingress?.map((one) =>
+      one.ip ? filled(one as object, { ipMode: 'VIP' }) : one,
+    );
+    return ingress ? withField(object, 'status', { ...status, loadBalancer: { ingress } }) : object;
+  },
   created: (object) => withField(object, 'status', { loadBalancer: {} }),
   // What was given to it stays with it, also when a manifest does not know it (core/service/storage, patchAllocatedValues).
   updated: (object, before) => {
     const old = specOf(before);
     const spec = withoutLeftovers(specOf(object), old);
-    const kept = withField(object, 'status', (before as Service).status);
+    const { status } = before as Service;
+    const kept = withField(
+      object,
+      'status',
+      spec.type === old.type ? status : { ...status, loadBalancer: {} },
+    );
     if (spec.type === 'ExternalName' || old.type === 'ExternalName')
       return withField(kept, 'spec', spec);
     const clusterIP = spec.clusterIP || old.clusterIP;
@@ -103,7 +115,9 @@ export const serviceKind = kind({
   refused: (object, before) => {
     const spec = specOf(object);
     const old = before === null ? undefined : specOf(before);
-    return spec === old ? FINE : [...specCauses(spec), ...addressChange(spec, old)];
+    return spec === old
+      ? FINE
+      : [...specCauses(spec), ...addressChange(spec, old), ...classCauses(spec, old)];
   },
   allocated,
   columns: [
@@ -116,6 +130,18 @@ export const serviceKind = kind({
     wide<Service>('Selector', ({ spec }) => labelsText(spec.selector)),
   ],
 });
+
+/** Two controllers would each believe the load balancer theirs. */
+function classCauses({ type, loadBalancerClass: name }: Spec, old?: Spec) {
+  const at = 'spec.loadBalancerClass';
+  if (type !== 'LoadBalancer')
+    return name === undefined
+      ? []
+      : [forbiddenField(at, "may only be used when `type` is 'LoadBalancer'")];
+  return old?.type === type && old.loadBalancerClass !== name
+    ? [invalidValue(at, name ?? null, 'may not change once set')]
+    : [];
+}
 
 function specOf(object: KubeObject): Spec {
   return (object as Service).spec; // defaulted before
@@ -137,6 +163,7 @@ function withoutLeftovers(spec: Spec, old: Spec): Spec {
   const isInside = type === 'ClusterIP' || type === 'ExternalName';
   const needless = [
     'allocateLoadBalancerNodePorts',
+    'loadBalancerClass',
     ...(isOutside(spec) ? [] : ['externalTrafficPolicy', 'healthCheckNodePort']),
     ...(type === 'ExternalName'
       ? ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'internalTrafficPolicy']

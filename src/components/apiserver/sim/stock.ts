@@ -6,7 +6,7 @@ import type { TxnResponse } from '../../etcd/mvcc/types';
 import { KINDS } from '../kinds';
 import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
 import type { Kind } from '../kinds/kind';
-import { BOOTSTRAP_POLICY, reconciled } from './access/bootstrapRoles';
+import { addOnPolicy, BOOTSTRAP_POLICY, reconciled } from './access/bootstrapRoles';
 import { builtInApiServices } from './aggregator';
 import { drawUid } from './draws';
 import { askEtcd, type ServerTurn, writing } from './etcd';
@@ -32,13 +32,14 @@ interface Wanted {
 
 /** Asked at each start, and each minute while `isServing`. */
 function stocksOf({
-  state: { options, isServing, epoch, release },
+  state: { options, isServing, epoch, release, addOns = {} },
   now,
 }: ServerTurn): readonly Stock[] {
   // Roles are seen to only at a start: a binding that is deleted stays away until the next.
   const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
   return [
     { objects: hasRoles ? BOOTSTRAP_POLICY : [], mended: reconciled },
+    { objects: hasRoles ? Object.entries(addOns).flatMap(addOnPolicy) : [], drawsApart: true },
     { objects: FLOW_OBJECTS, mended: keptUp },
     { objects: isServing ? [] : builtInApiServices(epoch) },
     {

@@ -229,7 +229,10 @@ const RULES: {
       return there.targetNode === name
         ? null
         : new Refusal(409, `${destinationCIDR} has a route already`);
-    return overQuota(turn, 'routes') ?? set(turn, { routes: [...routes, route] });
+    return (
+      overQuota(turn, 'routes') ??
+      set(turn, { routes: [...routes, { targetNode: name, destinationCIDR }] })
+    );
   },
   DeleteRoute: (turn, { targetNode, destinationCIDR }) =>
     set(turn, {

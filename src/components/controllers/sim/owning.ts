@@ -20,9 +20,14 @@ export function getting(cache: Cache, key: string): Ask {
   return { method: 'GET', path: pathOf(RESOURCES[cache], { namespace, name }) };
 }
 
-export function patching(cache: Cache, { metadata }: KubeObject, body: object): Ask {
+export function patching(
+  cache: Cache,
+  { metadata }: KubeObject,
+  body: object,
+  sub?: 'status',
+): Ask {
   const { namespace, name } = metadata;
-  const path = pathOf(RESOURCES[cache], { namespace, name });
+  const path = pathOf(RESOURCES[cache], { namespace, name, ...(sub && { sub }) });
   return { method: 'PATCH', path, headers: STRATEGIC, body };
 }
 

@@ -10,6 +10,7 @@ import { versionOf } from '../../../kube/release';
 import { microTime, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition } from '../../../kube/types';
 import { isTrue } from '../../apiserver/objects';
+import { UNINITIALIZED, ZONAL } from '../../cloud/types';
 import type { KubeletState, NodeKeeping } from '../types';
 import { type KubeletTurn, say } from './kubeletTurn';
 import { digestOf } from './registry';
@@ -45,6 +46,10 @@ export function startNode(turn: KubeletTurn): void {
   say(turn, referenceOf(turn), 'Normal', 'Starting', 'Starting kubelet.');
   retryRegistration(turn);
   wake(turn, 'lease', 0, { type: 'LEASE' });
+  const { readyAfter } = turn.state.spec;
+  if (readyAfter === undefined) return;
+  set(turn, { lacksPlugin: true });
+  wake(turn, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
 }
 
 /** Events about nodes name them by their names alone. */
@@ -67,7 +72,10 @@ export function tickNode(turn: KubeletTurn, type: string): boolean {
   if (type === 'REGISTER') register(turn);
   else if (type === 'LEASE') renew(turn);
   else if (type === 'NODE_STATUS') reportNode(turn);
-  else return false;
+  else if (type === 'NETWORK_PLUGIN') {
+    set(turn, { lacksPlugin: false });
+    tendNode(turn);
+  } else return false;
   return true;
 }
 
@@ -114,8 +122,10 @@ const INSTALLER = {
 };
 
 function register(turn: KubeletTurn): void {
-  const { spec } = turn.state;
-  const { name, taints } = spec;
+  const { spec, isInCloud } = turn.state;
+  const { name } = spec;
+  const taints = isInCloud ? [...spec.taints, UNINITIALIZED] : spec.taints;
+  const unknown: readonly string[] = isInCloud ? Object.values(ZONAL).flat() : [];
   const system = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
   const beta = Object.entries(system).map(([key, value]) => [`beta.${key}`, value]);
   const body = {
@@ -127,7 +137,9 @@ function register(turn: KubeletTurn): void {
         ...Object.fromEntries(beta),
         ...system,
         'kubernetes.io/hostname': name,
-        ...spec.labels,
+        ...Object.fromEntries(
+          Object.entries(spec.labels).filter(([key]) => !unknown.includes(key)),
+        ),
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
@@ -167,6 +179,7 @@ const UNWIRED = ['False', 'KubeletNotReady', NO_NETWORK] as const;
 
 /** null = it waits for one: containerd writes its network's configuration when it is told the range (conf_template). */
 export function podRangeOf(state: KubeletState): Span | null {
+  if (state.node.lacksPlugin) return null;
   return spanOf(state.podRange || (nodeIn(state)?.spec?.podCIDR ?? ''));
 }
 
@@ -209,10 +222,12 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
     capacity: spec.capacity,
     allocatable: spec.capacity,
     conditions: [...others, ...own],
-    addresses: [
-      { type: 'InternalIP', address },
-      { type: 'Hostname', address: spec.name },
-    ],
+    ...(!state.isInCloud && {
+      addresses: [
+        { type: 'InternalIP', address },
+        { type: 'Hostname', address: spec.name },
+      ],
+    }),
     daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
     nodeInfo: {
       machineID: uuid(`${spec.name}/machine`, 0).replaceAll('-', ''),
@@ -281,7 +296,7 @@ function differs({ status }: Node, own: Node['status']): boolean {
           : (one as Record<string, unknown> | undefined)?.[field],
       ),
     );
-  return said(status) !== said(own);
+  return said(status) !== said({ addresses: status?.addresses, ...own } as typeof own);
 }
 
 function reportNode(turn: KubeletTurn): void {

@@ -1,11 +1,16 @@
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
+import { CLOUD_FUNCTIONS } from './fakeCloud';
 import { FUNCTIONS } from './functions';
 import { JOB_FUNCTIONS } from './jobs';
 import { CONTROLLERS, type ReconcileCase, reconcile } from './reconcile';
 import { earlierDriver, recordedDriver } from './recorded';
 
-const ALL: Readonly<Record<string, (given: never) => unknown>> = { ...FUNCTIONS, ...JOB_FUNCTIONS };
+const ALL: Readonly<Record<string, (given: never) => unknown>> = {
+  ...FUNCTIONS,
+  ...JOB_FUNCTIONS,
+  ...CLOUD_FUNCTIONS,
+};
 
 interface ControllerCase {
   readonly kind: 'function' | 'reconcile';

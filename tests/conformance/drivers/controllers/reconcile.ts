@@ -5,6 +5,7 @@ import type { CronJob } from '../../../../src/kube/jobs';
 import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure } from '../types';
+import { FakeCloud, type GivenCloud } from './fakeCloud';
 import { type Happening, type PodsBecome, Room, refOf } from './room';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */
@@ -12,7 +13,11 @@ export interface ReconcileCase {
   readonly flags?: { readonly managedServiceAccounts?: readonly string[] };
   readonly controller: string;
   readonly since?: string;
-  readonly given: { readonly objects: readonly KubeObject[]; readonly now: string };
+  readonly given: {
+    readonly objects: readonly KubeObject[];
+    readonly now: string;
+    readonly cloud?: GivenCloud;
+  };
   readonly when: readonly Step[];
   readonly then: Expected;
 }
@@ -31,6 +36,7 @@ type Step = {
 };
 
 interface Expected {
+  readonly cloud?: object;
   readonly objects?: readonly ExpectedObject[];
   readonly absent?: readonly string[];
   readonly creates?: readonly Counted[];
@@ -68,8 +74,16 @@ interface ExpectedEvent {
   readonly count?: number;
 }
 
+const OF_CLOUD = {
+  'cloud-node': ['cloud-node-controller'],
+  'cloud-node-lifecycle': ['cloud-node-lifecycle-controller'],
+  route: ['node-route-controller'],
+  service: ['service-lb-controller'],
+};
+
 /** Controllers by their names in the vectors, with those that have to run beside them while they settle. */
 export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
+  ...OF_CLOUD,
   cronjob: ['cronjob-controller'],
   daemonset: ['daemonset-controller'],
   deployment: ['deployment-controller', 'replicaset-controller'],
@@ -96,7 +110,8 @@ export function reconcile(
   baseline: string,
 ): CaseFailure | null {
   const release = since > baseline ? since : baseline;
-  const room = new Room(CONTROLLERS[controller] ?? [], given.now, given.objects, release);
+  const cloud = controller in OF_CLOUD ? new FakeCloud(given.cloud ?? {}) : undefined;
+  const room = new Room(CONTROLLERS[controller] ?? [], given.now, given.objects, release, cloud);
   if (flags?.managedServiceAccounts) room.memory = { managed: flags.managedServiceAccounts };
   for (const step of when) {
     const failure = play(room, step);
@@ -131,6 +146,7 @@ type Judge = (room: Room, expected: never) => CaseFailure | null;
 const JUDGES: Readonly<Record<keyof Expected, Judge>> = {
   objects: (room, expected: readonly ExpectedObject[]) =>
     first(expected, (one) => judgeObject(room, one)),
+  cloud: (room, expected: object) => (room.cloud as FakeCloud).judge(expected),
   absent: (room, refs: readonly string[]) =>
     first(refs, (ref) => {
       const object = room.object(ref);

@@ -1,5 +1,6 @@
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { Kind } from '../../../../src/components/apiserver/kinds/kind';
+import { PROVIDER } from '../../../../src/components/cloud/types';
 import { STRATEGIC } from '../../../../src/components/controllers/sim/owning';
 import { IDLE, ROUND } from '../../../../src/components/controllers/sim/syncing';
 import type { ControllersState } from '../../../../src/components/controllers/types';
@@ -10,6 +11,7 @@ import { microTime, parseTime, timestamp } from '../../../../src/kube/time';
 import type { KubeObject, Lease, Pod } from '../../../../src/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { playPods, writeStored } from '../../../support/playPods';
+import type { FakeCloud } from './fakeCloud';
 
 /** What a pod of a controller becomes while the controllers settle: a stand-in for scheduler and kubelet. */
 export type PodsBecome = 'Pending' | 'Ready' | 'Available';
@@ -43,6 +45,8 @@ export class Room {
   private readonly cluster: KubeCluster;
   /** What there was at the beginning, by its ref. */
   readonly given: ReadonlyMap<string, KubeObject>;
+  /** Of the process that has the case's controllers. */
+  private readonly id: string;
   private readonly since: number;
   /** What the client has deleted itself. */
   private readonly deleted = new Set<string>();
@@ -55,11 +59,16 @@ export class Room {
     now: string,
     objects: readonly KubeObject[],
     release = '1.34',
+    readonly cloud?: FakeCloud,
   ) {
+    this.id = cloud ? 'cloud/cloud-controller-manager' : MANAGER;
     this.cluster = new KubeCluster({
       cluster: {
         etcd: { members: 1 },
         nodes: 0,
+        ...(cloud && {
+          cloud: { flags: { 'cluster-cidr': cloud.given.clusterCIDRs ?? '10.244.0.0/16' } },
+        }),
         clients: [{ name: 'c1' }],
         // The vectors' README: "no admission (… no token volume)", and no other controller, so no account `default`.
         apiserver: { flags: { 'disable-admission-plugins': 'ServiceAccount' } },
@@ -68,7 +77,9 @@ export class Room {
       kubeVersion: `${release}.9`,
       ready: 0,
     });
-    for (const id of ['scheduler/scheduler', MANAGER]) this.cluster.tell(id, { type: 'STOP' });
+    if (cloud) this.cluster.recast(PROVIDER, cloud);
+    for (const id of new Set(['scheduler/scheduler', MANAGER, this.id]))
+      this.cluster.tell(id, { type: 'STOP' });
     this.cluster.until(3);
     const whole = objects.map((object, i) => stored(object, now, i));
     // A case may bring its own namespace `default`, in place of the server's.
@@ -94,7 +105,7 @@ export class Room {
     this.given = new Map(whole.map((object) => [refOf(object), object]));
     this.cluster.for(0.5);
     this.since = this.revision;
-    this.cluster.tell(MANAGER, { type: 'START' });
+    this.cluster.tell(this.id, { type: 'START' });
     this.cluster.untilTrue(() => {
       this.staff([]);
       return this.isFilled();
@@ -110,7 +121,7 @@ export class Room {
   }
 
   private get manager(): ControllersState {
-    return this.cluster.stateOf(MANAGER);
+    return this.cluster.stateOf(this.id);
   }
 
   /** The controller that the case is about. */
@@ -155,7 +166,7 @@ export class Room {
       one: ControllersState['controllers'][string],
     ) => ControllersState['controllers'][string],
   ): void {
-    this.cluster.alter<ControllersState>(MANAGER, (state) => ({
+    this.cluster.alter<ControllersState>(this.id, (state) => ({
       ...state,
       controllers: Object.fromEntries(
         Object.entries(state.controllers).map(([name, one]) => [name, change(name, one)]),
@@ -196,7 +207,7 @@ export class Room {
   }
 
   private wake(controller: string): void {
-    this.cluster.tell(MANAGER, { type: 'QUEUE', controller } as never);
+    this.cluster.tell(this.id, { type: 'QUEUE', controller } as never);
   }
 
   private finishReports(): void {

@@ -55,6 +55,22 @@ export const BOOTSTRAP_POLICY: readonly (Role | RoleBinding)[] = [
   }),
 ];
 
+/** What is installed with an add-on: an account of kube-system, and a role that is bound to it. */
+export function addOnPolicy([account, rules]: readonly [string, readonly string[]]) {
+  const name = `system:${account}`;
+  const who = { name: account, namespace: 'kube-system' };
+  return [
+    { kind: 'ServiceAccount', metadata: who },
+    { kind: 'ClusterRole', metadata: { name }, rules: rules.map(ruleOf) },
+    {
+      kind: 'ClusterRoleBinding',
+      metadata: { name },
+      subjects: [{ kind: 'ServiceAccount', ...who }],
+      roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
+    },
+  ];
+}
+
 /** The Node authorizer has them built in: changing the role of this name does nothing to it. */
 export const NODE_RULES = policy.roles['system:node'].rules.map(ruleOf);
 
