@@ -76,7 +76,7 @@ lesson:
     clauses:
       - en: Every ten seconds each node says that it is alive.
         ko: 노드는 십 초마다 살아 있다고 알려요.
-      - en: The node controller listens: one stroke for each sign.
+      - en: Each stroke is a sign that the node controller heard.
         ko: 노드 컨트롤러가 들은 신호가 세로줄 하나씩이에요.
         when: 39s
     noteRef: C1
@@ -212,7 +212,7 @@ closing:
     ko: 아무것도 축출되지 않아요. 모든 노드가 조용하면 컨트롤러는 자기 연결을 의심해요.
   deeds:
     - label: { en: Go back and switch all off, ko: 되돌아가서 모두 끄기 }
-      at: 39500ms
+      at: 40s
       after: 380s
       rests: true
-      actions: [{ do: crash, target: node-1 }, { do: crash, target: node-2 }, { do: crash, target: node-3 }]
+      actions: [{ do: crash, target: node-1 }, { do: crash, target: node-3 }]

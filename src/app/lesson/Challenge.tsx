@@ -29,8 +29,9 @@ export default function Challenge() {
       session.step({ at });
       await session.settled();
     }
-    const shownAt = store.getState().instant.at + after;
     await session.act(actions);
+    // Behind an event a deed is a microsecond later than the cursor was, and its rule waits for the deed's time.
+    const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
     if (rests) session.playTo(shownAt);
     else session.play();
   }
