@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { cloudFlagsOf } from '../../../src/components/cloud/cloudFlags';
+import { provider } from '../../../src/components/cloud/sim/provider';
 import { type CloudCall, PROVIDER, type ProviderState } from '../../../src/components/cloud/types';
 import { STRATEGIC } from '../../../src/components/controllers/sim/owning';
 import { type Action, happenings, offersOf } from '../../../src/components/list';
@@ -177,6 +178,40 @@ test('beyond the quota of routes a node has no network', () => {
   expect(cloud.taints('c')).toContain('network-unavailable');
   expect(cloud.said('FailedToCreateRoute')[0]).toMatch(
     /\/24 for node c after [\d.]+ms: quota exceeded/,
+  );
+});
+
+test('a volume is with one machine of its zone at a time, and comes free when that is deleted', () => {
+  const cloud = new Cloud();
+  let state = cloud.stateOf<ProviderState>(PROVIDER);
+  const hear = (body: object) => {
+    const [next, effects] = provider.react(state, { ...cloud.events[0], body } as SimEvent);
+    state = next;
+    return lookUp(effects, '0.body') as object;
+  };
+  const codeOf = (call: string, more = {}) =>
+    lookUp(hear(hear({ type: 'CloudCall', call, given: { name: 'disk', ...more } })), 'code');
+  const attach = (machine: string) => codeOf('ControllerPublishVolume', { machine });
+  hear({ type: 'POWER', machine: 'c', isOn: true });
+  expect([attach('a'), codeOf('CreateVolume', { zone: 'a' })]).toEqual([404, 200]);
+  expect([...['b', 'a', 'a', 'c'].map(attach), codeOf('DeleteVolume')]).toEqual([
+    409, 200, 200, 409, 409,
+  ]);
+  hear({ type: 'DELETE', machine: 'a' });
+  expect(['a', 'c'].map(attach)).toEqual([404, 200]);
+  codeOf('ControllerUnpublishVolume', { machine: 'c' });
+  expect([codeOf('DeleteVolume'), state.volumes]).toEqual([200, []]);
+});
+
+test('without its ClusterRoleBinding the manager loses its lease', () => {
+  const cloud = new Cloud();
+  cloud.ask(
+    'DELETE',
+    '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:cloud-controller-manager',
+  );
+  cloud.for(13);
+  expect(cloud.events.map((one) => viewEvent(one).label)).toContain(
+    'cloud-controller-manager has lost its lease',
   );
 });
 
