@@ -198,12 +198,12 @@ lesson:
 closing:
   takeaway:
     en: Pods of a silent node are replaced after about six minutes. {grace} seconds to notice, {patience} of patience.
-    ko: 조용해진 노드의 파드는 약 육 분 뒤에 대체돼요. 알아채는 데 {grace}초, 기다리는 데 {patience}초예요.
+    ko: 조용해진 노드의 파드는 약 육 분 뒤에 대체돼요. 알아채는 데 {grace}초, 기다리는 데 {patience}초예요.
   facts: { grace: *grace, patience: *patience }
   note: C1
   card:
-    en: "It calls no node. It watches their leases: a sign of life every ten seconds."
-    ko: 노드에 묻지 않고 리스를 지켜봐요. 십 초마다 오는 생존 신호예요.
+    en: "It watches leases: a sign of life every ten seconds. Leader election, the next lesson, was off here."
+    ko: 십 초마다 오는 생존 신호인 리스를 지켜봐요. 다음에 배울 리더 선출은 여기서 꺼 뒀어요.
   challenge:
     en: Switch off every node at once. Is anything evicted?
     ko: 모든 노드를 한꺼번에 꺼 보세요. 축출이 일어날까요?

@@ -63,6 +63,7 @@ test('bars are as long as the flag and the toleration say, and a restarted manag
   expect(waits(60)?.[0]?.to).toBeCloseTo(50);
   expect(waits(60)?.at(-1)).toMatchObject({ to: null, allowed: 60 });
   expect(waits(79)?.at(-1)?.to).toBeGreaterThan(65);
+  expect(at(79).words).toMatch(/\d+ of 60 s/);
   expect(at(79).node).toMatchObject({
     silentSince: null,
     course: [
@@ -75,7 +76,9 @@ test('bars are as long as the flag and the toleration say, and a restarted manag
 test('it says who waits for a turn, and who tolerates for ever', () => {
   const at = stripOf(3, ['n1', 'n2'].map(crash), [tolerating({})]);
   const unknown = at(60).node?.course.at(-1)?.from ?? 0;
-  expect(at(unknown + 6).words).toMatch(/1 of 3 ready · Normal .* in 10 s .* wait for their turn/);
+  expect(at(unknown + 6).words).toMatch(
+    /1 of 3 ready · Normal .* 0.1 nodes.s .* wait for their turn/,
+  );
   expect(at(60).words).not.toContain('their turn');
   expect(at(60).words).toContain('tolerates it for ever');
 });

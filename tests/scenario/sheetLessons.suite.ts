@@ -137,7 +137,7 @@ test.each(SEEDS)(
     expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
     expect(again).toMatch(/db-0 .* 300 s Terminating a new pod\? node-3$/);
     expect(stuck).toMatch(/the name is taken node-3$/);
-    expect(freed).toMatch(/deleted .* new pod on node-[13] db-0/);
+    expect(freed).toMatch(/deleted .* over new pod on node-[13] db-0/);
   },
 );
 

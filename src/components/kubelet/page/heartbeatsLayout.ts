@@ -167,7 +167,7 @@ function remark(
 
 function zoneRows(setting: Setting, { name, state, rate, ready, size, hold }: ZoneStrip): Row[] {
   const { say } = setting;
-  const pace = rate > 0 ? say.pace(say.time(1 / rate)) : say.halted;
+  const pace = say.pace(rate);
   const facts = [
     name ? say.zone(name) : say.noZone,
     say.readyOf(ready, size),
@@ -214,14 +214,7 @@ interface Dress {
 }
 
 /** A stretch as far as it has come. A wait fills an outline that is as long as it may last. */
-function bar(
-  setting: Setting,
-  lane: Area,
-  owner: string,
-  stretch: Stretch,
-  dress: Dress,
-  isLast = false,
-): Mark[] {
+function bar(setting: Setting, lane: Area, owner: string, stretch: Stretch, dress: Dress): Mark[] {
   const { now, view, type, small, width, xOf } = setting;
   const { from, to, allowed } = stretch;
   const { look, names, why, ink = '' } = dress;
@@ -233,7 +226,7 @@ function bar(
   const at = { ...lane, x: xOf(from), width: Math.max(2, xOf(end) - xOf(from)) };
   const y = lane.height / 2;
   const within = (room: number, wordings = names, x = 0) =>
-    fitted(wordings, [type, small], room - 2, { x: x + room / 2, y, look: `middle ${ink}` });
+    fitted(wordings, [type, small], room, { x: x + room / 2, y, look: `middle ${ink}` });
   if (allowed !== undefined && isOpen) {
     const whole = { ...at, width: xOf(due) - at.x };
     const isMostlyOver = at.width > whole.width / 2;
@@ -245,7 +238,7 @@ function bar(
   }
   const words = within(at.width);
   const own = mark(key, `${look} cell`, at, why, words);
-  if (words.length > 0 || !(isOpen || isLast)) return [own];
+  if (words.length > 0 || !isOpen) return [own];
   // It is too short for its name, and nothing follows it yet.
   const ahead = { ...at, x: at.x + at.width, width: width - at.x - at.width };
   const name = fitted(names, [type, small], ahead.width - 6, { x: 6, y, look: ink });
@@ -307,8 +300,8 @@ const LOOKS = {
 } as const;
 
 function dressOf(
-  { say, view }: Setting,
-  { state, allowed = 0 }: (NodeStrip | PodStrip)['course'][number],
+  { say, view, now }: Setting,
+  { state, from, to, allowed = 0 }: (NodeStrip | PodStrip)['course'][number],
 ): Dress {
   if (state !== 'grace' && state !== 'toleration') {
     const [[look, ink], [why = '', ...names]] = [LOOKS[state], say.states[state]];
@@ -317,7 +310,10 @@ function dressOf(
   const time = say.seconds(allowed);
   const [name, why] = say[state](time);
   const rounds = state === 'grace' && view.period > 0 ? say.rounds(say.seconds(view.period)) : '';
-  return { look: 'barrier', ink: 'strong', names: [name, time], why: why + rounds };
+  const waited = to !== null && to <= now ? Math.round(to - from) : allowed;
+  const names =
+    waited <= allowed - 1 ? [say.cutShort(waited, time), say.seconds(waited)] : [name, time];
+  return { look: 'barrier', ink: 'strong', names, why: why + rounds };
 }
 
 function podRows(
@@ -327,6 +323,17 @@ function podRows(
 ): Row[] {
   const { say, show, now, type, small, xOf } = setting;
   const isStateful = pod.owner === 'StatefulSet';
+  function ending(lane: Area, key: string, time: number): Mark[] {
+    if (time > now) return [];
+    const [text, why] = say.ended;
+    const at = { ...lane, x: xOf(time), width: setting.width - xOf(time) };
+    const words = fitted([text], [type, small], at.width - 6, {
+      x: 6,
+      y: at.height / 2,
+      look: 'quiet',
+    });
+    return [mark(`${key} end`, 'plain', at, why, words)];
+  }
   const life = (lane: Area, key: string, one: PodStrip, why: string) => [
     // A namesake has taken over the id.
     title(
@@ -337,7 +344,7 @@ function podRows(
       why,
       one === pod && heir?.key === pod.key ? key : `pod/${one.key}`,
     ),
-    ...one.course.flatMap(({ allowed, ...stretch }, i) => {
+    ...one.course.flatMap(({ allowed, ...stretch }) => {
       const told =
         allowed === undefined
           ? stretch
@@ -346,15 +353,9 @@ function podRows(
             : { ...stretch, state: 'unready' as const };
       const dress = dressOf(setting, told);
       const doubted = one === pod && isSilent && told.state === 'ready' ? [say.believed] : [];
-      return bar(
-        setting,
-        lane,
-        key,
-        told,
-        { ...dress, names: [...doubted, ...dress.names] },
-        i === one.course.length - 1,
-      );
+      return bar(setting, lane, key, told, { ...dress, names: [...doubted, ...dress.names] });
     }),
+    ...ending(lane, key, one.course.at(-1)?.to ?? Infinity),
   ];
   const own: Row = {
     layer: isStateful ? 'stateful' : 'pods',

@@ -79,6 +79,8 @@ const en = {
     'no new pod: the name is taken',
     'A StatefulSet has at most one pod of each name. The old one has to be gone first.',
   ),
+  cutShort: (waited: number, time: string) => `${waited} of ${time}`,
+  ended: pair('over', 'The pod was removed, or its programs have ended for good.'),
   believed: 'counts as ready',
   asked: pair('a new pod?', 'Guess first; then it is drawn here.'),
   noHeir: pair('no new pod', 'No owner has made another in its place.'),
@@ -92,8 +94,7 @@ const en = {
   zone: (name: string) => `zone ${name}`,
   noZone: 'no zone',
   readyOf: (ready: number, size: number) => `${ready} of ${size} ready`,
-  pace: (time: string) => `NoExecute for one node in ${time} at most`,
-  halted: 'eviction rate 0',
+  pace: (rate: number) => `eviction rate ${rate} nodes/s`,
   zoneRule:
     'FullDisruption: no node is ready. PartialDisruption: at least three are not, and their share has reached --unhealthy-zone-threshold.',
   holds: {
@@ -194,6 +195,8 @@ const ko: Words = {
     '새 파드 없음: 이름이 사용 중',
     '스테이트풀셋에는 이름마다 파드가 하나뿐이에요. 옛 파드가 먼저 사라져야 해요.',
   ),
+  cutShort: (waited, time) => `${time} 중 ${waited}초`,
+  ended: pair('끝남', '파드가 치워졌거나 프로그램이 완전히 끝났어요.'),
   believed: '준비된 것으로 봄',
   asked: pair('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
   noHeir: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
@@ -207,8 +210,7 @@ const ko: Words = {
   zone: (name) => `존 ${name}`,
   noZone: '존 없음',
   readyOf: (ready, size) => `${size}개 중 ${ready}개 준비됨`,
-  pace: (time) => `NoExecute는 ${time}에 노드 하나까지`,
-  halted: '축출 속도 0',
+  pace: (rate) => `축출 속도 초당 노드 ${rate}개`,
   zoneRule:
     'FullDisruption은 준비된 노드가 없을 때, PartialDisruption은 준비 안 된 노드가 셋 이상이고 비율이 --unhealthy-zone-threshold에 닿을 때예요.',
   holds: {
