@@ -100,6 +100,8 @@ export const CARDS: Readonly<
   persistentvolume: object,
   storageclass: object,
   csinode: object,
+  csidriver: object,
+  volumeattachment: object,
   poddisruptionbudget: object,
   priorityclass: object,
   statefulset: object,

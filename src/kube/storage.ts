@@ -84,6 +84,36 @@ export interface CSINode extends KubeObject {
       | null;
   };
 }
+/** What a driver asks of Kubernetes; without one its volumes are attached. */
+export interface CSIDriver extends KubeObject {
+  readonly kind: 'CSIDriver';
+  readonly spec: {
+    readonly attachRequired?: boolean;
+    readonly podInfoOnMount?: boolean;
+    readonly storageCapacity?: boolean;
+    readonly requiresRepublish?: boolean;
+    readonly fsGroupPolicy?: string;
+    readonly volumeLifecycleModes?: readonly string[];
+    readonly tokenRequests?: readonly {
+      readonly audience: string;
+      readonly expirationSeconds?: number;
+    }[];
+  };
+}
+/** The controller-manager's wish that a volume be on a node, and in its status the driver's answer. */
+export interface VolumeAttachment extends KubeObject {
+  readonly kind: 'VolumeAttachment';
+  readonly spec: {
+    readonly attacher: string;
+    readonly nodeName: string;
+    readonly source: { readonly persistentVolumeName?: string; readonly inlineVolumeSpec?: object };
+  };
+  readonly status?: {
+    readonly attached: boolean;
+    readonly attachError?: { readonly time?: string; readonly message?: string };
+    readonly detachError?: { readonly time?: string; readonly message?: string };
+  };
+}
 
 /** The annotation of old manifests still wins over the field; undefined = neither is there. */
 export function namedClassOf({

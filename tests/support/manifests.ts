@@ -21,6 +21,8 @@ PodDisruptionBudget:
   spec: {minAvailable: 50%, selector: {matchLabels: {a: b}}}
   status: {disruptionsAllowed: 1, disruptedPods: {a: ${TIME}}}
 StorageClass: {provisioner: a, allowedTopologies: [{matchLabelExpressions: [{key: a, values: [b]}]}]}
+CSIDriver: {spec: {tokenRequests: [{audience: a}]}}
+VolumeAttachment: {spec: {attacher: a, nodeName: a, source: {persistentVolumeName: a}}}
 CSINode: {spec: {drivers: [{name: a, nodeID: a, allocatable: {count: 1}}]}}
 PersistentVolume:
   spec: {capacity: {storage: 1}, accessModes: [ReadWriteOnce], local: {path: /a}, claimRef: {name: a, uid: u},

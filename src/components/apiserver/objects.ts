@@ -2,10 +2,12 @@ import { keyOf } from '../../kube/api';
 import type { Autoscaler } from '../../kube/autoscalers';
 import type { BatchJob, CronJob } from '../../kube/jobs';
 import type {
+  CSIDriver,
   CSINode,
   PersistentVolume,
   PersistentVolumeClaim,
   StorageClass,
+  VolumeAttachment,
 } from '../../kube/storage';
 import type {
   DaemonSet,
@@ -105,6 +107,8 @@ type Listed =
   | ReplicationController
   | Autoscaler
   | CSINode
+  | CSIDriver
+  | VolumeAttachment
   | PodDisruptionBudget
   | PriorityClass;
 
@@ -267,6 +271,13 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
         conditions !== undefined && !isTrue(conditions, 'ScalingActive'),
       ];
     }
+    case 'CSIDriver':
+      return [object.spec.attachRequired ? 'attachRequired' : ''];
+    case 'VolumeAttachment':
+      return [
+        object.spec.nodeName,
+        !object.status?.attached || !!object.metadata.deletionTimestamp,
+      ];
     case 'CSINode':
       return [(object.spec.drivers ?? []).map(({ name }) => name).join(', ')];
     case 'PodDisruptionBudget': {

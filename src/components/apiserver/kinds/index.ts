@@ -31,7 +31,14 @@ import {
   replicationControllerKind,
   statefulSetKind,
 } from './setKinds';
-import { claimKind, csiNodeKind, storageClassKind, volumeKind } from './storageKinds';
+import {
+  attachmentKind,
+  claimKind,
+  csiDriverKind,
+  csiNodeKind,
+  storageClassKind,
+  volumeKind,
+} from './storageKinds';
 import {
   apiServiceKind,
   mutatingWebhookKind,
@@ -74,8 +81,10 @@ export const KINDS: readonly Kind[] = [
   clusterRoleKind,
   roleBindingKind,
   roleKind,
+  csiDriverKind,
   csiNodeKind,
   storageClassKind,
+  attachmentKind,
   mutatingWebhookKind,
   policyKind,
   policyBindingKind,

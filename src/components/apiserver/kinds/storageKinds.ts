@@ -2,11 +2,13 @@ import { isSameJson } from '../../../kernel/json';
 import { nanosOf, unitsOf } from '../../../kube/quantity';
 import {
   type PersistentVolumeClaim as Claim,
+  type CSIDriver,
   type CSINode,
   classOf,
   isDefaultClass,
   type StorageClass,
   type PersistentVolume as Volume,
+  type VolumeAttachment,
 } from '../../../kube/storage';
 import type { Requirement } from '../../../kube/types';
 import {
@@ -23,13 +25,13 @@ import {
   when,
 } from './causes';
 import { AGE, column, NAME, wide } from './columns';
-import { kind, withField } from './kind';
+import { hasOtherSpec, kind, typedKind, withField } from './kind';
 import { judged, qualifiedName, subdomain } from './metadataRules';
 import { labelSelectorCauses, nodeSelectorCauses } from './placementRules';
 import { filled, sourceDefaults } from './podDefaults';
 import { classWarnings, sourceWarnings } from './podWarnings';
 
-/** Volumes, claims, their classes and the drivers of a node (pkg/apis/core/validation, pkg/apis/storage/validation). */
+/** Volumes, claims, their classes, drivers and attachments (pkg/apis/core/validation, pkg/apis/storage/validation). */
 
 const MODES = {
   ReadWriteOnce: 'RWO',
@@ -153,14 +155,18 @@ export const storageClassKind = kind({
   ],
 });
 
-export const csiNodeKind = kind({
+const OF_CSI = {
   apiVersion: 'storage.k8s.io/v1',
-  kind: 'CSINode',
-  resource: 'csinodes',
   isNamespaced: false,
-  subresources: [],
   returnsDeleted: true,
   isUnconditional: false,
+};
+
+export const csiNodeKind = kind({
+  ...OF_CSI,
+  kind: 'CSINode',
+  resource: 'csinodes',
+  subresources: [],
   // Go writes both lists even when there are none.
   defaulted: (object) => {
     const drivers = (object as CSINode).spec?.drivers?.map((one) =>
@@ -175,6 +181,121 @@ export const csiNodeKind = kind({
     AGE,
   ],
 });
+
+function truth<O extends CSIDriver | VolumeAttachment>(name: string, of: (object: O) => unknown) {
+  return { ...column<O>(name, (object) => of(object) === true), type: 'boolean' } as const;
+}
+
+export const csiDriverKind = typedKind<CSIDriver>({
+  ...OF_CSI,
+  kind: 'CSIDriver',
+  resource: 'csidrivers',
+  subresources: [],
+  defaulted: (object) => ({
+    ...object,
+    spec: filled(object.spec ?? {}, {
+      attachRequired: true,
+      podInfoOnMount: false,
+      volumeLifecycleModes: ['Persistent'],
+      storageCapacity: false,
+      fsGroupPolicy: 'ReadWriteOnceWithFSType',
+      requiresRepublish: false,
+      seLinuxMount: false,
+    }),
+  }),
+  // It is born without a generation, and still counts its changes.
+  updated: (object, before) =>
+    hasOtherSpec(object, before)
+      ? {
+          ...object,
+          metadata: { ...object.metadata, generation: (before.metadata.generation ?? 0) + 1 },
+        }
+      : object,
+  refused: ({ spec }, before) => {
+    const { tokenRequests = [], volumeLifecycleModes: modes = [] } = spec;
+    const old = before?.spec ?? spec;
+    return [
+      ...oneOf('spec.fsGroupPolicy', spec.fsGroupPolicy, [
+        'File',
+        'None',
+        'ReadWriteOnceWithFSType',
+      ]),
+      ...tokenRequests.flatMap(({ audience, expirationSeconds: seconds = 600 }, i) =>
+        tokenRequests.findIndex((one) => one.audience === audience) < i
+          ? [duplicate(`spec.tokenRequests[${i}].audience`, audience)]
+          : when(
+              seconds < 600,
+              invalidValue(
+                `spec.tokenRequests[${i}].expirationSeconds`,
+                seconds,
+                'may not specify a duration less than 10 minutes',
+              ),
+            ),
+      ),
+      ...modes.flatMap((mode) =>
+        oneOf('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
+      ),
+      // So it is spelt there.
+      ...unchanged('spec.attachedRequired', spec.attachRequired, old.attachRequired),
+      ...unchanged('spec.volumeLifecycleModes', modes, old.volumeLifecycleModes),
+    ];
+  },
+  columns: [
+    NAME,
+    truth<CSIDriver>('AttachRequired', ({ spec }) => spec.attachRequired),
+    truth<CSIDriver>('PodInfoOnMount', ({ spec }) => spec.podInfoOnMount),
+    truth<CSIDriver>('StorageCapacity', ({ spec }) => spec.storageCapacity),
+    column<CSIDriver>(
+      'TokenRequests',
+      ({ spec }) => spec.tokenRequests?.map(({ audience }) => audience).join() ?? '<unset>',
+    ),
+    truth<CSIDriver>('RequiresRepublish', ({ spec }) => spec.requiresRepublish),
+    column<CSIDriver>('Modes', ({ spec }) => spec.volumeLifecycleModes?.join() ?? '<none>'),
+    AGE,
+  ],
+});
+
+export const attachmentKind = typedKind<VolumeAttachment>({
+  ...OF_CSI,
+  kind: 'VolumeAttachment',
+  resource: 'volumeattachments',
+  created: (object) => withField(object, 'status', { attached: false }),
+  refused: (object, before) => {
+    const shown = shownAttachment(object);
+    const { PersistentVolumeName: name, InlineVolumeSpec: inline } = shown.Source;
+    const field = 'spec.source.persistentVolumeName';
+    const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
+    return [
+      ...when(shown.Attacher === '', required('spec.attacher')),
+      ...when(
+        (name === null) === (inline === null),
+        (inline ? forbiddenField : required)('spec.source', one),
+      ),
+      ...when(name === '', required(field, 'must specify non empty persistentVolumeName')),
+      ...judged('spec.nodeName', shown.NodeName, subdomain),
+      ...judged('spec.attacher', shown.Attacher, (text) => subdomain(text.toLowerCase())),
+      ...(name === null ? FINE : judged(field, name, subdomain)),
+      ...unchanged('spec', shown, shownAttachment(before ?? object)),
+    ];
+  },
+  columns: [
+    NAME,
+    column<VolumeAttachment>('Attacher', ({ spec }) => spec.attacher),
+    column<VolumeAttachment>('PV', ({ spec }) => spec.source.persistentVolumeName ?? ''),
+    column<VolumeAttachment>('Node', ({ spec }) => spec.nodeName),
+    truth<VolumeAttachment>('Attached', ({ status }) => status?.attached),
+    AGE,
+  ],
+});
+
+function shownAttachment({ spec }: Partial<VolumeAttachment>) {
+  const { persistentVolumeName = null, inlineVolumeSpec = null } = spec?.source ?? {};
+  return {
+    Attacher: spec?.attacher ?? '',
+    Source: { PersistentVolumeName: persistentVolumeName, InlineVolumeSpec: inlineVolumeSpec },
+    NodeName: spec?.nodeName ?? '',
+  };
+}
 
 function modesText(modes: readonly string[] = []): string {
   return Object.entries(MODES)
