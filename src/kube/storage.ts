@@ -32,6 +32,7 @@ export interface PersistentVolume extends KubeObject {
       readonly required?: { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] };
     };
     readonly csi?: { readonly driver: string; readonly volumeHandle: string };
+    readonly gcePersistentDisk?: { readonly pdName: string };
     readonly hostPath?: { readonly path: string; readonly type?: string };
     readonly local?: { readonly path: string };
     readonly nfs?: { readonly server: string; readonly path: string };
@@ -165,9 +166,25 @@ export function driverOf({ provisioner }: StorageClass): string {
   return MIGRATED.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ?? provisioner;
 }
 
+/** Who makes a cluster's volumes: a provisioner of folders, a CSI driver of the cloud, or the controller-manager itself. */
+export const PROVISIONERS = {
+  local: 'orrery.example/local-path',
+  csi: 'disk.csi.orrery.example',
+  'in-tree': 'kubernetes.io/gce-pd',
+} as const;
+export type StorageDriver = keyof typeof PROVISIONERS;
+
+/** As a node's status names a volume (GetUniqueVolumeName); '' = it is no disk. */
+export function diskNameOf({ spec: { csi, gcePersistentDisk: disk } }: PersistentVolume): string {
+  if (csi) return `kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`;
+  return disk ? `${PROVISIONERS['in-tree']}/${disk.pdName}` : '';
+}
+
 /** By these annotations scheduler, binder and provisioner talk to each other (component-helpers storage/volume). */
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
+export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
+export const ORDERED_FROM = 'volume.kubernetes.io/storage-provisioner';
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 
 export function annotated<O extends KubeObject>(object: O, more: Labels): O {

@@ -136,6 +136,9 @@ export interface Node extends KubeObject {
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly nodeInfo?: Readonly<Record<string, string>>;
     readonly images?: readonly { readonly names: readonly string[]; readonly sizeBytes: number }[];
+    /** The controller-manager's word, and the kubelet's. */
+    readonly volumesAttached?: readonly { readonly name: string; readonly devicePath: string }[];
+    readonly volumesInUse?: readonly string[];
   };
 }
 export interface NodeCondition extends Condition {

@@ -128,6 +128,7 @@ function stateOf(
     pressure: NO_PRESSURE,
     workers: SortedMap.of(),
     fetched: {},
+    ...(kube.storage && kube.storage.driver !== 'local' && { storage: kube.storage.driver }),
     backoffs: SortedMap.of(),
     unsent: [],
     sending: '',

@@ -195,6 +195,10 @@ export interface KubeletState extends ProcessState {
   readonly backoffs: SortedMap<Backoff>;
   /** Claims and volumes of the pods whose volumes it is trying to mount. */
   readonly fetched: Readonly<Record<string, Fetched>>;
+  /** Only where the cluster has disks to attach. */
+  readonly storage?: 'csi' | 'in-tree';
+  /** The disks of its pods by their uids; after a start it finds them again in the pods' folders. */
+  readonly disks?: Readonly<Record<string, { readonly names: readonly string[]; readonly awaitedUntil: Micros | null }>>;
   /** Pods whose status the API server does not know yet, in the order in which they changed. */
   readonly unsent: readonly string[];
   /** The pod whose status is on its way; '' = none. */

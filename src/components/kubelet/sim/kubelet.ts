@@ -16,7 +16,7 @@ import type {
   PodWorker,
   StaticPod,
 } from '../types';
-import { hearFetched } from './claimedVolumes';
+import { hearFetched, registerDriver, unmountDisks } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
 import { afflicting, booted, killing } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -129,6 +129,7 @@ function hearApi(turn: KubeletTurn): void {
   const pods = news.changes.filter(({ informer }) => informer === 'pods') as Change<Pod>[];
   if (news.changes.some(({ informer }) => informer === 'nodes')) tendNode(turn);
   for (const change of pods.sort(byAge)) hearPod(turn, change);
+  if (turn.state.storage) tendDisks(turn, news.changes);
   if (!hadPods || news.changes.length > 0) tendMirror(turn);
   if (!hadPods && hasSynced(turn, 'pods')) {
     removeOrphans(turn);
@@ -139,6 +140,15 @@ function hearApi(turn: KubeletTurn): void {
     const query = `fieldSelector=spec.nodeName%3D${turn.state.spec.name}`;
     follow(turn, 'pods', { apiVersion: 'v1', resource: 'pods', query });
   }
+}
+
+function tendDisks(turn: KubeletTurn, changes: readonly Change[]): void {
+  for (const change of changes) registerDriver(turn, change);
+  if (!hasSynced(turn, 'pods')) return;
+  const isNews = changes.some(({ informer }) => informer !== 'pods');
+  for (const [uid, { awaitedUntil }] of Object.entries(turn.state.disks ?? {}))
+    if (!turn.state.workers.has(uid)) unmountDisks(turn, uid);
+    else if (isNews && awaitedUntil !== null) syncPod(turn, uid);
 }
 
 function hasSynced({ state }: KubeletTurn, informer: string): boolean {

@@ -193,6 +193,7 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
     .sort(([, a], [, b]) => b - a)
     .slice(0, MOST_IMAGES)
     .map(([name, sizeBytes]) => ({ names: [digestOf(name), name], sizeBytes }));
+  const disks = Object.values(state.disks ?? {}).flatMap(({ names }) => names);
   return {
     capacity: spec.capacity,
     allocatable: spec.capacity,
@@ -215,6 +216,7 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
       architecture: 'amd64',
     },
     ...(images.length > 0 && { images }),
+    ...(disks.length > 0 && { volumesInUse: [...new Set(disks)].sort() }),
   } as Node['status'];
 }
 
@@ -269,7 +271,7 @@ function differs({ status }: Node, own: Node['status']): boolean {
           : (one as Record<string, unknown> | undefined)?.[field],
       ),
     );
-  return said(status) !== said(own);
+  return said(status) !== said(own) || status?.volumesInUse?.join() !== own.volumesInUse?.join();
 }
 
 function reportNode(turn: KubeletTurn): void {
@@ -294,7 +296,7 @@ function reportNode(turn: KubeletTurn): void {
   set(turn, { reportedAt: now, reportDelay: isNews ? Math.round(luck * REPORT) : 0 });
   const path = pathOf(NODES, { name: state.spec.name, sub: 'status' });
   const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-  const gone = node.status?.images && !status.images && { images: null };
+  const gone = { ...(node.status?.images && !status.images && { images: null }), ...(node.status?.volumesInUse && !status.volumesInUse && { volumesInUse: null }) };
   const ask = { method: 'PATCH', path, headers, body: { status: { ...status, ...gone } } } as const;
   call(turn, ask, { type: 'NODE_REPORTED' });
 }

@@ -5,7 +5,7 @@ import { note, wake } from '../../../kube/daemon';
 import { parseTime, timestamp } from '../../../kube/time';
 import type { Pod } from '../../../kube/types';
 import type { PodWorker, RuntimePod, WorkerState } from '../types';
-import { releaseClaims } from './claimedVolumes';
+import { releaseClaims, unmountDisks } from './claimedVolumes';
 import { mountVolumes, releaseConfigMaps } from './configMaps';
 import { isRunning, stopping, withoutSandbox, withSandbox } from './containerd';
 import type { KubeletTurn } from './kubeletTurn';
@@ -385,6 +385,7 @@ function end(turn: KubeletTurn, uid: string): void {
 function settle(turn: KubeletTurn, uid: string): void {
   const worker = workerOf(turn, uid);
   if (worker === null) return;
+  unmountDisks(turn, uid);
   if (!worker.isGone) {
     sendStatus(turn, uid);
     return;
