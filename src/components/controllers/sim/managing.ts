@@ -186,8 +186,10 @@ function cachesOf({ hears, reads = [] }: Controller): Cache[] {
 
 /** Only who leads has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(program: Wired, turn: ManagerTurn): void {
-  const running = program.controllers.filter(({ name }) =>
-    program.isSwitchedOn(name, turn.state.flags, turn.state.release),
+  const running = program.controllers.filter(
+    ({ name, needs }) =>
+      (needs === undefined || turn.state.flags[needs]) &&
+      program.isSwitchedOn(name, turn.state.flags, turn.state.release),
   );
   const followed = new Set(running.flatMap(cachesOf));
   const controllers = running.map(({ name, workers, memory, limiter, period }) => {
