@@ -28,7 +28,7 @@ export function clusterSystem(
   bounds = BOUNDS,
 ): ClusterSystem {
   const reacting: Record<string, (id: string) => Component> = {};
-  for (const [kind, part] of Object.entries(parts)) reacting[kind] = part.reacting(cluster);
+  for (const [kind, part] of Object.entries(parts)) reacting[kind] = part.reacting(cluster, parts);
   // Asked for every event; a part of its id would be a new text each time.
   const known = new Map<string, Component>();
   return {
@@ -77,7 +77,7 @@ export function startCluster(
   done: readonly Deed[],
 ): ClusterWorld {
   const founded = [...new Set(Object.values(parts))].flatMap((part) =>
-    part.found(cluster, seed, part.joining?.(cluster, done) ?? []),
+    part.found(cluster, seed, part.joining?.(cluster, done) ?? [], parts),
   );
   const starters = founded.filter(({ starts }) => starts);
   return {

@@ -12,10 +12,11 @@ import type {
   System,
   World,
 } from '../kernel/types';
+import type { Addon } from '../kube/api';
 import type { Explanation } from './explanation';
 import type { NetworkState } from './network/sim/state';
 import type { FlightView, NetworkView } from './network/types';
-import type { ClusterSpec } from './spec';
+import type { ClusterSpec, KubeSpec } from './spec';
 import type { Deed, Scene, Text } from './verb';
 
 /**
@@ -275,9 +276,16 @@ export interface SimPart {
   /** Fetches what it needs only for some settings or deeds; `written` = plain data that holds them, at any depth. */
   prepare?(written: object): Promise<void>;
   /** Who reacts for an entity. */
-  reacting(cluster: ClusterSpec): (id: EntityId) => Component;
+  reacting(cluster: ClusterSpec, parts: Parts): (id: EntityId) => Component;
   /** Its entities before time 0, in their order; `later` = what `joining` says. */
-  found(cluster: ClusterSpec, seed: number, later: readonly string[]): readonly Founded[];
+  found(
+    cluster: ClusterSpec,
+    seed: number,
+    later: readonly string[],
+    parts: Parts,
+  ): readonly Founded[];
+  /** What comes with its installation; it is there before the API server answers anybody. */
+  addons?(kube: KubeSpec): readonly Addon[];
   /** Short names of whoever comes into play only through what is done; they exist from the beginning and wait. */
   joining?(cluster: ClusterSpec, done: readonly Deed[]): readonly string[];
   /** What a bystander sees of it: objects by their keys in a frame. */

@@ -18,7 +18,7 @@ import type { OwnersView } from './controllers/inquiries';
 import type { JobsView } from './controllers/jobScenery';
 import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
-import { controllersSeen } from './controllers/observe';
+import { controllersSeen, storageSeen } from './controllers/observe';
 import type { ControllersView } from './controllers/types';
 import type { RevisionsView } from './etcd/browse';
 import { etcdNames } from './etcd/names';
@@ -50,6 +50,8 @@ import type { PlacementView } from './scheduler/placement';
 import type { SchedulerView } from './scheduler/types';
 import { schedulerVerbs } from './scheduler/verbs';
 import type { ClusterSpec } from './spec';
+import { storageNames } from './storage/names';
+import type { StorageView } from './storage/types';
 import type { Action as ActionOf, AnyVerb, Deed, Offer, Scene, Text, VerbRecord } from './verb';
 
 /** What a cluster can be made of. One line for each component; its code is fetched for the runs that have it. */
@@ -100,6 +102,12 @@ const LINES = [
     isIn: ({ kube }) => kube?.cloud !== undefined,
     seen: cloudSeen,
     part: async () => (await import('./cloud/part')).cloud,
+    answers: null,
+  },
+  {
+    isIn: ({ kube }) => kube?.storage !== undefined,
+    seen: storageSeen,
+    part: async () => (await import('./storage/part')).storage,
     answers: null,
   },
   {
@@ -192,6 +200,7 @@ const NAMES: readonly Names[] = [
   controllersNames,
   kubeletNames,
   kubectlNames,
+  storageNames,
   cloudNames,
   laboratoryNames,
   networkNames,
@@ -317,6 +326,7 @@ export type ViewObject =
   | OwnersView
   | CopiesView
   | KubeletView
+  | StorageView
   | KubectlView;
 
 /** The record of an action's verb. */

@@ -14,6 +14,7 @@ import { labNetwork } from './laboratory/sim/network';
 import { network } from './network/schema';
 import { scheduler, schedulerOf } from './scheduler/schema';
 import type { ClusterSpec } from './spec';
+import { storage } from './storage/schema';
 
 /** Minor releases whose rules and words some component here tells apart. */
 const KNOWN = { from: 18, to: 35 };
@@ -56,6 +57,7 @@ const gates = v.record(
 export const kubeSettings = {
   images: v.optional(images, {}),
   cloud: v.optional(cloud),
+  storage: v.optional(storage),
   zones: v.optional(zones),
   metrics: v.optional(v.boolean('write true or false')),
   apiserver: v.optional(apiserver, {}),
@@ -108,6 +110,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             controllers: controllersOf(raw.controllers, Boolean(raw.cloud)),
             ...(raw.cloud && { cloud: cloudOf(raw.cloud) }),
             kubelets,
+            ...(raw.storage && { storage: raw.storage }),
             ...(raw.metrics && { hasMetrics: true }),
           },
   };

@@ -11,6 +11,7 @@ import type { KubeletSpec } from './kubelet/types';
 import type { LabSpec } from './laboratory/types';
 import type { NetworkSpec } from './network/types';
 import type { SchedulerSpec } from './scheduler/types';
+import type { StorageSpec } from './storage/types';
 
 /** What a simulated cluster is built from. Complete data: parsing and defaulting happen in `scenario/`. */
 export interface ClusterSpec {
@@ -30,6 +31,8 @@ export interface KubeSpec extends Surroundings {
   readonly controllers: ControllersSpec;
   /** Absent = its machines stand in nobody's cloud. */
   readonly cloud?: CloudSpec;
+  /** Absent = nobody makes or attaches volumes. */
+  readonly storage?: StorageSpec;
   /** One for each node. */
   readonly kubelets: readonly KubeletSpec[];
   /** What pods use is served, as by metrics-server. */

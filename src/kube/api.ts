@@ -132,3 +132,13 @@ export function keyOf({ metadata }: Pick<KubeObject, 'metadata'>): string {
   const { namespace, name } = metadata;
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
+
+/** An object that a cluster is installed with. */
+export interface Addon {
+  readonly resource: string;
+  readonly object: {
+    readonly apiVersion: string;
+    readonly kind: string;
+    readonly metadata: object;
+  };
+}

@@ -86,7 +86,21 @@ export function checkKube(written: object, document: RawDocument): Finding[] {
           'name nodes of the cluster, a different one for each copy',
         ),
   );
-  return [...ofNodes, ...ofScheduler, ...ofMirrors];
+  return [...ofNodes, ...ofScheduler, ...ofMirrors, ...ofStorage(document)];
+}
+
+function ofStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument): Finding[] {
+  const wrong = (message: string, remedy: string) => [
+    finding(['cluster', 'storage'], message, remedy),
+  ];
+  if (storage === undefined || storage.driver === 'local') return [];
+  if (!cloud) return wrong('these disks lie in a cloud', 'add cloud: {}, or write storage: local');
+  return storage.driver === 'in-tree' && kubeVersion.minor > 22
+    ? wrong(
+        'from 1.23 on this plugin hands its work to CSI',
+        'write kubeVersion: 1.22.17, or storage: csi',
+      )
+    : [];
 }
 
 function misplaced(written: object, hasLab: boolean): Finding[] {

@@ -19,14 +19,17 @@ export const apiserver: SimPart = {
   kinds: ['apiserver'],
   // Whoever is founded here has an API server's state.
   reacting: () => () => apiServer as unknown as Component,
-  found: ({ kube, etcd }, seed) =>
+  found: ({ kube, etcd }, seed, _, parts) =>
     (kube?.apiserver.names ?? []).map((name, i) => ({
       id: `apiserver/${name}`,
       // There are names only where there is a cluster.
-      state: stateOf(name, kube as KubeSpec, seed, {
-        endpoints: etcd.members.map(memberId),
-        at: i,
-      }),
+      state: {
+        ...(parts.storage?.addons && { addons: parts.storage.addons(kube as KubeSpec) }),
+        ...stateOf(name, kube as KubeSpec, seed, {
+          endpoints: etcd.members.map(memberId),
+          at: i,
+        }),
+      },
       starts: true,
     })),
   prepare: async (written) => {

@@ -1,7 +1,7 @@
 import type { AppendList } from '../../kernel/appendList';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EntityId, Micros } from '../../kernel/types';
-import type { ApiRequest } from '../../kube/api';
+import type { Addon, ApiRequest } from '../../kube/api';
 import type { Scraped } from '../../kube/autoscalers';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
@@ -79,6 +79,8 @@ export interface ApiServerState extends ProcessState {
   readonly unseen: readonly KubeObject[];
   /** How many of the objects that it looks after itself it has seen to. */
   readonly founded: number;
+  /** What other components have it found beside its own. */
+  readonly addons?: readonly Addon[];
   /** It looks over the objects of `stock.ts` as soon as its cache has this revision. */
   readonly stocking: number | 'paused' | 'done';
   /** It has seen to all of them once: clients are let in. */

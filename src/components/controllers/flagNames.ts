@@ -20,6 +20,7 @@ export const MANAGER_FLAGS = [
   'cluster-cidr',
   'node-cidr-mask-size',
   'terminated-pod-gc-threshold',
+  'disable-force-detach-on-timeout',
   'horizontal-pod-autoscaler-sync-period',
   'horizontal-pod-autoscaler-tolerance',
   'horizontal-pod-autoscaler-downscale-stabilization',

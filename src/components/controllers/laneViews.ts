@@ -15,7 +15,7 @@ import type { KubectlState } from '../kubectl/types';
 import { isCut } from '../network/sim/state';
 import type { Chain } from './ownerChain';
 import { controlledBy, known } from './sim/caches';
-import { CONTROLLERS } from './sim/manager';
+import { CONTROLLERS, controllersIn } from './sim/manager';
 import { isActive } from './sim/pods';
 import { type Controller, ROUND } from './sim/syncing';
 import type { ControllerState, ControllersState } from './types';
@@ -94,9 +94,10 @@ const LATELY = { micros: 5_000_000, events: 20_000 };
 export function lanesAt(moment: Moment): LanesView {
   const store = newestStore(membersIn(moment.world));
   const states = statesOf<ControllersState>(moment, 'controllers');
-  const names = CONTROLLERS.filter(
-    ({ needs }) => !needs || states.some(({ flags }) => flags[needs]),
-  ).map(({ name }) => name);
+  const all = controllersIn(moment.history.watched);
+  const names = all
+    .filter(({ needs }) => !needs || states.some(({ flags }) => flags[needs]))
+    .map(({ name }) => name);
   const copies = states.map((state): Copy => {
     const { name, status, election, controllers, connection } = state;
     const synced = notesOf(lately(moment, name), 'synced').filter(({ key }) => key !== ROUND);
@@ -108,9 +109,9 @@ export function lanesAt(moment: Moment): LanesView {
       role: status !== 'running' ? status : isLeading(state) ? 'leads' : 'standsBy',
       seenAt: election.seen === null ? null : election.seenAt,
       givesUpAt: election.since + election.times.renewDeadline,
-      lanes: CONTROLLERS.filter((one) => one.name in controllers).map((one) =>
-        laneOf(moment, state, one, lags, synced),
-      ),
+      lanes: all
+        .filter((one) => one.name in controllers)
+        .map((one) => laneOf(moment, state, one, lags, synced)),
       switches: state.flags.controllers,
       failure: state.failure?.why ?? '',
       off: isLeading(state) ? names.filter((one) => !(one in controllers)) : [],

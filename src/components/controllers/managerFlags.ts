@@ -45,6 +45,7 @@ const FLAGS = {
   'cluster-cidr': { read: (text: string) => text.trim(), usual: '' },
   'node-cidr-mask-size': { read: (text: string) => int32(text) || 24, usual: '24' },
   'terminated-pod-gc-threshold': { read: int32, usual: '12500' },
+  'disable-force-detach-on-timeout': { read: truth, usual: 'false' },
   'horizontal-pod-autoscaler-sync-period': { read: period, usual: '15s' },
   'horizontal-pod-autoscaler-tolerance': { read: fraction, usual: '0.1' },
   'horizontal-pod-autoscaler-downscale-stabilization': { read: goDuration, usual: '5m0s' },

@@ -1,8 +1,15 @@
 import type { SimEvent } from '../../kernel/types';
+import { describeCloud, flightOfCloud } from '../cloud/observe';
 import type { Described, Seen } from '../contract';
 import { describeApi, flightOfApi } from '../kubeTalk';
 
-export const controllersSeen: Seen = { kinds: ['controllers'], describe, flight: flightOfApi };
+export const controllersSeen: Seen = { kinds: ['controllers'], describe, flight };
+/** A driver's sidecars do what the manager once did itself, and are told in its words. */
+export const storageSeen: Seen = { kinds: ['storage'], describe, flight };
+
+function flight(body: SimEvent['body']) {
+  return flightOfCloud(body) ?? flightOfApi(body);
+}
 
 type Facts = Readonly<Record<string, unknown>>;
 
@@ -55,6 +62,12 @@ const TOLD: readonly (readonly [
   ['evictionPlanned', 'decision', ({ pod, seconds }) => `${nameOf(pod)} may stay ${seconds} s`],
   ['evictionCancelled', 'decision', ({ pod }) => `${nameOf(pod)} is not evicted`],
   ['podCollected', 'decision', ({ pod, why }) => `${nameOf(pod)} is removed: ${why}`],
+  ['provisioned', 'decision', ({ claim }) => `a volume is made for ${nameOf(claim)}`],
+  ['reclaimed', 'decision', ({ volume }) => `${volume} is deleted with its data`],
+  ['forceDetach', 'decision', ({ node, why }) => `a disk is taken from ${node} by force: ${why}`],
+  ['multiAttach', 'error', ({ node, holder }) => `${node} waits for a disk of ${holder}`],
+  ['attached', 'decision', ({ node }) => `a disk is attached to ${node}`],
+  ['detached', 'decision', ({ node }) => `a disk is detached from ${node}`],
   ['emptying', 'decision', ({ namespace }) => `namespace ${namespace} is being emptied`],
   ['emptied', 'decision', ({ namespace }) => `namespace ${namespace} is empty`],
 ];
@@ -75,5 +88,6 @@ function describe(event: SimEvent): Described {
     if (note === undefined) continue;
     return { lane: 'controllers', shape, label: words(note.data, note.about), visible: true };
   }
+  if (event.from.startsWith('provider/') || 'ticket' in event.body) return describeCloud(event);
   return describeApi(event, 'controllers');
 }

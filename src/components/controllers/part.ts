@@ -1,18 +1,17 @@
 import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
 import { certificate, type KubeSpec } from '../spec';
-import { controllersProcess } from './sim/manager';
+import { controllersIn, controllersProcess } from './sim/manager';
 import { newManager, viewControllers } from './sim/managing';
 import { asStaticPod } from './sim/staticPod';
 import type { ControllersState } from './types';
-
-const manager = asStaticPod(controllersProcess);
 
 /** kube-controller-manager, as the simulation knows it. */
 export const controllers: SimPart = {
   kinds: ['controllers'],
   // Whoever is founded here has this process's state.
-  reacting: () => () => manager as unknown as Component,
+  reacting: (cluster, parts) => () =>
+    asStaticPod(controllersProcess(controllersIn({ cluster, parts }))) as unknown as Component,
   found: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({
       id: `controllers/${name}`,

@@ -113,10 +113,14 @@ const FOUNDED = [
   })),
 ];
 
+function dueOf({ addons }: ServerTurn['state']): number {
+  return FOUNDED.length + (addons?.length ?? 0);
+}
+
 /** Whether everything that every cluster has is there, or was tried for. */
 export function isFounded({ state, self }: ServerTurn): boolean {
   const { cache, founded, inFlight } = state;
-  if (!cache.isReady || founded < FOUNDED.length || state.stocking !== 'done') return false;
+  if (!cache.isReady || founded < dueOf(state) || state.stocking !== 'done') return false;
   return !inFlight.some(({ request }) => request.client === self);
 }
 
@@ -124,10 +128,11 @@ export function isFounded({ state, self }: ServerTurn): boolean {
 export function founding(turn: ServerTurn): ApiRequest | null {
   const { state, self } = turn;
   const { cache, inFlight } = state;
-  if (!cache.isReady || state.founded >= FOUNDED.length) return null;
+  if (!cache.isReady || state.founded >= dueOf(state)) return null;
   if (inFlight.some(({ request }) => request.client === self)) return null;
-  for (let next = state.founded; next < FOUNDED.length; next += 1) {
-    const { resource, object } = FOUNDED[next] as (typeof FOUNDED)[number]; // within the list
+  for (let next = state.founded; next < dueOf(state); next += 1) {
+    const { resource, object } = (FOUNDED[next] ??
+      state.addons?.[next - FOUNDED.length]) as (typeof FOUNDED)[number]; // within the list
     const { metadata } = object as {
       readonly metadata: { readonly name: string; readonly namespace?: string };
     };
@@ -140,7 +145,7 @@ export function founding(turn: ServerTurn): ApiRequest | null {
       continue;
     return {
       type: 'ApiRequest',
-      id: `${self}#${metadata.name}`,
+      id: `${self}#${next < FOUNDED.length ? metadata.name : resource}`,
       client: self,
       credentials: {
         certificate: { commonName: 'system:apiserver', organizations: ['system:masters'] },

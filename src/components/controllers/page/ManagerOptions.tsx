@@ -119,6 +119,10 @@ const DOES: Record<Exclude<ManagerFlag, OfWorkers>, Described['does']> = {
     en: 'The prefix length of a node’s range: 24 gives 256 addresses.',
     ko: '노드 범위의 프리픽스 길이예요. 24면 주소가 256개예요.',
   },
+  'disable-force-detach-on-timeout': {
+    en: 'A disk stays on an unhealthy node beyond 6 minutes.',
+    ko: '비정상 노드의 디스크를 6분이 지나도 떼지 않아요.',
+  },
   'terminated-pod-gc-threshold': {
     en: 'So many ended pods are kept; 0 keeps all.',
     ko: '끝난 파드를 이만큼 남겨요. 0이면 모두 남겨요.',

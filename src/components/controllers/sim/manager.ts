@@ -1,3 +1,4 @@
+import type { SimPart, Watched } from '../../contract';
 import { flagsOf, isSwitchedOn } from '../managerFlags';
 import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
 import { cronJobController } from './cronjob';
@@ -54,10 +55,20 @@ export const CONTROLLERS: readonly Controller[] = [
   ephemeralVolumeController,
 ];
 
+/** A component that brings controllers with it: runs without it fetch none of their code. */
+export interface Lender extends SimPart {
+  controllers(cluster: Watched['cluster'], usual: readonly Controller[]): readonly Controller[];
+}
+
+export function controllersIn({ cluster, parts }: Pick<Watched, 'cluster' | 'parts'>) {
+  return (parts.storage as Lender | undefined)?.controllers(cluster, CONTROLLERS) ?? CONTROLLERS;
+}
+
 /** kube-controller-manager: its controllers make what there is into what is wanted. */
-export const controllersProcess = managerOf({
-  controllers: CONTROLLERS,
-  flagsOf,
-  isSwitchedOn,
-  collector: { controller: garbageCollector, tend: tendMonitors },
-});
+export const controllersProcess = (controllers: readonly Controller[]) =>
+  managerOf({
+    controllers,
+    flagsOf,
+    isSwitchedOn,
+    collector: { controller: garbageCollector, tend: tendMonitors },
+  });

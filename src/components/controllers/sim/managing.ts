@@ -217,6 +217,8 @@ function startControllers(program: Wired, turn: ManagerTurn): void {
       query: '',
       ...(name === 'namespaces' && collects && { standsIn }),
     });
+  for (const { own = {} } of running)
+    for (const [name, wanted] of Object.entries(own)) follow(turn, name, wanted);
   resyncLater(turn);
 }
 
@@ -289,6 +291,8 @@ function attend(turn: ManagerTurn, controller: Controller): void {
   if (
     hasWork &&
     cachesOf(controller).every((cache) => informers[cache]?.hasSynced === true) &&
+    (!controller.own ||
+      Object.keys(controller.own).every((cache) => informers[cache]?.hasSynced)) &&
     !controller.awaitsOwn?.(new OwnDesk(turn, name))
   )
     occupy(turn, controller);

@@ -17,7 +17,10 @@ import {
   matchFor,
   mismatchOf,
   namedClassOf,
+  ORDERED_FROM,
+  PROVISIONED_BY,
   SELECTED_NODE,
+  type StorageClass,
   type PersistentVolume as Volume,
   withClaim,
 } from '../../../kube/storage';
@@ -25,7 +28,15 @@ import type { KubeObject } from '../../../kube/types';
 import { allKnown, known, knownIn, RESOURCES } from './caches';
 import { getting, updating } from './owning';
 import { hasEnded } from './pods';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
+import {
+  ask,
+  type Controller,
+  controller,
+  type Desk,
+  must,
+  type Sync,
+  type SyncContext,
+} from './syncing';
 
 /**
  * Binds claims and volumes to each other in four writes, after any of which it can go on from what is stored
@@ -42,6 +53,19 @@ export const volumeBinder = controller<Written>({
   reads: ['storageclasses', 'pods'],
   sync,
 });
+
+/** A vendor's code inside the manager, as before CSI. */
+export interface VolumePlugin {
+  readonly name: string;
+  provision(job: Binder, claim: Claim, of: StorageClass): Sync;
+  /** Gives why the volume has failed; '' = it has not. */
+  delete(job: Binder, volume: Volume): Sync<string>;
+}
+
+export function binderWith(plugin: VolumePlugin): Controller {
+  const reads = [...(volumeBinder.reads ?? []), 'nodes'] as const;
+  return { ...volumeBinder, reads, sync: (job) => sync(job as Binder, plugin) }; // its memory is the binder's
+}
 
 /** What it has written last, which the caches may not know yet: else two claims would be given one volume. */
 type Written = SortedMap<Volume | Claim>;
@@ -117,13 +141,13 @@ function has({ metadata }: KubeObject, annotation: string): boolean {
   return metadata.annotations?.[annotation] !== undefined;
 }
 
-function* sync(job: Binder): Sync {
+function* sync(job: Binder, plugin?: VolumePlugin): Sync {
   const [volume, claim] = [volumeAt(job, job.key), claimAt(job, job.key)];
-  if (volume !== null) yield* syncVolume(job, volume);
+  if (volume !== null) yield* syncVolume(job, volume, plugin);
   if (claim === null) return;
   if (has(claim, BIND_COMPLETED)) yield* checkBound(job, claim);
   else if (claim.spec.volumeName) yield* bindNamed(job, claim);
-  else yield* findVolume(job, claim);
+  else yield* findVolume(job, claim, plugin);
 }
 
 /** Volumes that can do least come first, so that those which can do more stay for whoever needs it (index.go). */
@@ -142,7 +166,7 @@ export function bestMatch(claim: Claim, volumes: readonly Volume[], isDelayed = 
   return null;
 }
 
-function* findVolume(job: Binder, claim: Claim): Sync {
+function* findVolume(job: Binder, claim: Claim, plugin?: VolumePlugin): Sync {
   const { caches } = job;
   const isDelayed =
     known(caches, 'storageclasses', classOf(claim))?.volumeBindingMode === 'WaitForFirstConsumer';
@@ -156,7 +180,7 @@ function* findVolume(job: Binder, claim: Claim): Sync {
     return;
   }
   if (isDelayed && !has(claim, SELECTED_NODE)) reportWaiting(job, claim);
-  else if (classOf(claim) !== '') return yield* order(job, claim);
+  else if (classOf(claim) !== '') return yield* order(job, claim, plugin);
   else {
     const message = 'no persistent volumes available for this claim and no storage class is set';
     job.report(claim, 'Normal', 'FailedBinding', message);
@@ -185,18 +209,22 @@ function reportWaiting(job: Binder, claim: Claim): void {
   job.report(claim, 'Normal', reason, `waiting for ${what}`);
 }
 
-/** It makes no volumes: it writes on the claim who should (provisionClaimOperationExternal). */
-function* order(job: Binder, claim: Claim): Sync {
+/** Without a plugin it makes no volumes: it writes on the claim who should (provisionClaimOperationExternal). */
+function* order(job: Binder, claim: Claim, plugin?: VolumePlugin): Sync {
   atResync(job, job.key);
   const failed = (why: string) => job.report(claim, 'Warning', 'ProvisioningFailed', why);
   const found = known(job.caches, 'storageclasses', classOf(claim));
   if (found === null) return failed(`storageclass.storage.k8s.io "${classOf(claim)}" not found`);
+  if (found.provisioner === plugin?.name) {
+    const own = annotated(claim, { 'volume.beta.kubernetes.io/storage-provisioner': plugin.name });
+    return yield* plugin.provision(job, yield* save(job, claim, own), found);
+  }
   const driver = driverOf(found);
   if (driver.startsWith('kubernetes.io/'))
     return failed(`no volume plugin matched name: ${driver}`);
   const ordered = annotated(claim, {
     'volume.beta.kubernetes.io/storage-provisioner': driver,
-    'volume.kubernetes.io/storage-provisioner': driver,
+    [ORDERED_FROM]: driver,
   });
   job.report(
     yield* save(job, claim, ordered),
@@ -287,20 +315,19 @@ function* enter(job: Binder, volume: Volume, phase: Phase, message = ''): Sync<V
   return yield* save(job, volume, { ...volume, status }, 'status');
 }
 
-const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
-
-function* syncVolume(job: Binder, volume: Volume): Sync<unknown> {
+function* syncVolume(job: Binder, volume: Volume, plugin?: VolumePlugin): Sync<unknown> {
   const { claimRef, volumeMode, persistentVolumeReclaimPolicy: policy } = volume.spec;
   const { name } = volume.metadata;
   // Without a uid it is only reserved.
   if (!claimRef?.uid) return yield* enter(job, volume, 'Available');
   const claim = yield* ownerOf(job, volume);
-  if (claim === null) return yield* release(job, volume);
+  if (claim === null) return yield* release(job, volume, plugin);
   if (claim.spec.volumeName === name) return yield* enter(job, volume, 'Bound');
   if (claim.spec.volumeName)
     return yield* (has(volume, PROVISIONED_BY) && policy === 'Delete' ? release : unbind)(
       job,
       volume,
+      plugin,
     );
   if (claim.spec.volumeMode === volumeMode) return job.queue(keyOf(claim));
   const refuse = (about: KubeObject, what: string) =>
@@ -344,10 +371,18 @@ function* unbind(job: Binder, volume: Volume): Sync {
 }
 
 /** Nobody else gets it: the data is still there. Of all volumes it can itself delete only a folder below /tmp. */
-function* release(job: Binder, given: Volume): Sync {
+function* release(job: Binder, given: Volume, plugin?: VolumePlugin): Sync {
   const volume = isReleased(given) ? given : yield* enter(job, given, 'Released');
   const { metadata, spec, status } = volume;
-  if (spec.persistentVolumeReclaimPolicy !== 'Delete' || status?.phase === 'Failed') return;
+  if (spec.persistentVolumeReclaimPolicy !== 'Delete') return;
+  if (plugin && spec.gcePersistentDisk && metadata.deletionTimestamp === undefined) {
+    atResync(job, job.key);
+    const why = yield* plugin.delete(job, volume);
+    if (why !== '' && status?.phase !== 'Failed')
+      job.report(yield* enter(job, volume, 'Failed', why), 'Warning', 'VolumeFailedDelete', why);
+    return;
+  }
+  if (status?.phase === 'Failed') return;
   const maker = metadata.annotations?.[PROVISIONED_BY];
   const isOwn =
     (spec.hostPath ?? spec.local ?? spec.nfs) && (maker?.startsWith('kubernetes.io/') ?? true);

@@ -67,7 +67,9 @@ export interface Controller<M = unknown> {
   readonly memory: M;
   /** What it does about a change, by the names of the caches that it follows. */
   readonly hears: { readonly [C in Cache]?: (change: Change<Kinds[C]>, desk: Desk<M>) => void };
-  /** The same for caches that a sync has begun. */
+  /** Caches that begin with it and that it shares with nobody, by their names. */
+  readonly own?: Readonly<Record<string, Wanted>>;
+  /** Hears those, and caches that a sync has begun. */
   readonly hearsOwn?: (change: Change, desk: Desk<M>) => void;
   /** Whether its workers have to wait for one of these. */
   readonly awaitsOwn?: (desk: Desk<M>) => boolean;

@@ -4,48 +4,70 @@ import type { Micros } from '../../../kernel/types';
 import { keyOf, pathOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { isSince } from '../../../kube/release';
-import { type CSIDriver, claimsOf, diskNameOf, type PersistentVolume as Volume, type VolumeAttachment } from '../../../kube/storage';
+import {
+  type CSIDriver,
+  claimsOf,
+  diskNameOf,
+  type PersistentVolume as Volume,
+  type VolumeAttachment,
+} from '../../../kube/storage';
 import type { Node, Pod } from '../../../kube/types';
 import { allKnown, known, knownIn } from '../../controllers/sim/caches';
 import { getting, STRATEGIC } from '../../controllers/sim/owning';
 import { hasEnded, isReady } from '../../controllers/sim/pods';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from '../../controllers/sim/syncing';
+import {
+  ask,
+  controller,
+  type Desk,
+  must,
+  type Sync,
+  type SyncContext,
+} from '../../controllers/sim/syncing';
 import type { Place, Places } from '../types';
-import { ATTACHMENTS, attachmentAt, attachmentsOf, DRIVERS, moveDisk, STORAGE_CACHES } from './disks';
+import {
+  ATTACHMENTS,
+  attachmentAt,
+  attachmentsOf,
+  DRIVERS,
+  handleDisk,
+  STORAGE_CACHES,
+} from './disks';
 
 /**
  * Of kube-controller-manager: a disk is to be on the nodes of the pods that claim it, and on no others
  * (pkg/controller/volume/attachdetach). Keys are disks as nodes name them. The original compares everything ten times
  * in a second; this one looks when something has changed, or a wait is over.
  */
-export const attachDetach = controller<Places>({
-  name: 'persistentvolume-attach-detach-controller',
-  account: 'attachdetach-controller',
-  signs: 'attachdetach-controller',
-  workers: 10,
-  retries: Number.POSITIVE_INFINITY,
-  limiter: { type: 'itemExponential', base: 100_000, max: 5_000_000 },
-  memory: SortedMap.of(),
-  hears: {
-    pods: ({ object, before }, desk) => {
-      for (const pod of [object, before])
-        if (pod?.spec.nodeName)
-          for (const { key } of claimsOf(pod))
-            queueVolume(desk, known(desk.caches, 'persistentvolumeclaims', key)?.spec.volumeName);
+export const attachDetachOf = (hasInTree: boolean) =>
+  controller<Places>({
+    name: 'persistentvolume-attach-detach-controller',
+    account: 'attachdetach-controller',
+    signs: 'attachdetach-controller',
+    workers: 10,
+    retries: Number.POSITIVE_INFINITY,
+    limiter: { type: 'itemExponential', base: 100_000, max: 5_000_000 },
+    memory: SortedMap.of(),
+    hears: {
+      pods: ({ object, before }, desk) => {
+        for (const pod of [object, before])
+          if (pod?.spec.nodeName)
+            for (const { key } of claimsOf(pod))
+              queueVolume(desk, known(desk.caches, 'persistentvolumeclaims', key)?.spec.volumeName);
+      },
+      persistentvolumeclaims: ({ object }, desk) => queueVolume(desk, object.spec.volumeName),
+      persistentvolumes: ({ object }, desk) => {
+        if (diskNameOf(object) !== '') desk.queue(diskNameOf(object));
+      },
+      nodes: hearNode,
     },
-    persistentvolumeclaims: ({ object }, desk) => queueVolume(desk, object.spec.volumeName),
-    persistentvolumes: ({ object }, desk) => {
-      if (diskNameOf(object) !== '') desk.queue(diskNameOf(object));
+    own: STORAGE_CACHES,
+    hearsOwn: ({ informer, object }, desk) => {
+      if (informer === ATTACHMENTS)
+        queueVolume(desk, (object as VolumeAttachment).spec.source.persistentVolumeName);
+      if (informer === DRIVERS) for (const key of desk.memory.keys()) desk.queue(key);
     },
-    nodes: hearNode,
-  },
-  own: STORAGE_CACHES,
-  hearsOwn: ({ informer, object }, desk) => {
-    if (informer === ATTACHMENTS) queueVolume(desk, (object as VolumeAttachment).spec.source.persistentVolumeName);
-    if (informer === DRIVERS) for (const key of desk.memory.keys()) desk.queue(key);
-  },
-  sync,
-});
+    sync: (job) => sync(job, hasInTree),
+  });
 
 /** ReconcilerMaxWaitForUnmountDuration. */
 const UNMOUNTING: Micros = 360_000_000;
@@ -54,7 +76,15 @@ const ANSWERING: Micros = 120_000_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */
 const BACKOFF = { first: 500_000, most: 122_000_000 };
 
-const NOWHERE: Place = { is: 'absent', doing: null, until: 0, failed: null, unwantedSince: null, isMounted: false, isRefusalTold: false };
+const NOWHERE: Place = {
+  is: 'absent',
+  doing: null,
+  until: 0,
+  failed: null,
+  unwantedSince: null,
+  isMounted: false,
+  isRefusalTold: false,
+};
 
 function queueVolume(desk: Desk<Places>, name = ''): void {
   const volume = known(desk.caches, 'persistentvolumes', name);
@@ -80,7 +110,10 @@ function placeOf({ nodes }: Work, node: string): Place {
 }
 
 function mark(work: Work, node: string, change: Partial<Place> | null): void {
-  work.nodes = change === null ? work.nodes.without(node) : work.nodes.with(node, { ...placeOf(work, node), ...change });
+  work.nodes =
+    change === null
+      ? work.nodes.without(node)
+      : work.nodes.with(node, { ...placeOf(work, node), ...change });
   const { job, volume, nodes } = work;
   job.remember((places) => places.with(job.key, { volume, nodes }));
 }
@@ -89,13 +122,19 @@ function podsOn({ pods }: Work, node: string): Pod[] {
   return pods.filter(({ spec }) => spec.nodeName === node);
 }
 
-function* sync(job: SyncContext<Places>): Sync {
-  const volumes = allKnown(job.caches, 'persistentvolumes').filter((one) => diskNameOf(one) === job.key);
+function* sync(job: SyncContext<Places>, hasInTree: boolean): Sync {
+  const volumes = allKnown(job.caches, 'persistentvolumes').filter(
+    (one) => diskNameOf(one) === job.key,
+  );
   const kept = job.memory.get(job.key);
   const volume = volumes[0] ?? kept?.volume;
-  if (volume === undefined || (!volume.spec.csi && job.storage !== 'in-tree')) return;
+  if (volume === undefined || (!volume.spec.csi && !hasInTree)) return;
   const nodes = kept?.nodes ?? recover(job, volume);
-  job.remember((places) => volumes.length + nodes.size === 0 ? places.without(job.key) : places.with(job.key, { volume, nodes }));
+  job.remember((places) =>
+    volumes.length + nodes.size === 0
+      ? places.without(job.key)
+      : places.with(job.key, { volume, nodes }),
+  );
   const work: Work = { job, volume, nodes, pods: volumes.flatMap((one) => usersOf(job, one)) };
   const wanted = new Set(work.pods.map(({ spec }) => spec.nodeName ?? ''));
   for (const node of nodes.keys()) observe(work, node, wanted.has(node));
@@ -107,7 +146,8 @@ function* sync(job: SyncContext<Places>): Sync {
 /** A new leader has only what the old one wrote down, and counts its minutes anew (populateActualStateOfWorld). */
 function recover({ caches, key }: SyncContext<Places>, volume: Volume): SortedMap<Place> {
   let nodes = SortedMap.of<Place>();
-  for (const { spec } of attachmentsOf(caches, volume)) nodes = nodes.with(spec.nodeName, { ...NOWHERE, is: 'uncertain' });
+  for (const { spec } of attachmentsOf(caches, volume))
+    nodes = nodes.with(spec.nodeName, { ...NOWHERE, is: 'uncertain' });
   for (const node of allKnown(caches, 'nodes'))
     if (isListed(node, key)) nodes = nodes.with(node.metadata.name, { ...NOWHERE, is: 'attached' });
   return nodes;
@@ -120,13 +160,20 @@ function isListed(node: Node | null, key: string): boolean {
 function usersOf({ caches }: SyncContext<Places>, { metadata, spec }: Volume): Pod[] {
   const { namespace, name, uid } = spec.claimRef ?? {};
   const claim = known(caches, 'persistentvolumeclaims', `${namespace}/${name}`);
-  const driver = caches.informers[DRIVERS]?.objects.get(spec.csi?.driver ?? '') as CSIDriver | undefined;
+  const driver = caches.informers[DRIVERS]?.objects.get(spec.csi?.driver ?? '') as
+    | CSIDriver
+    | undefined;
   if (claim?.status?.phase !== 'Bound' || driver?.spec.attachRequired === false) return [];
   if (claim.metadata.uid !== uid || claim.spec.volumeName !== metadata.name) return [];
   const isManaged = (node = '') =>
-    known(caches, 'nodes', node)?.metadata.annotations?.['volumes.kubernetes.io/controller-managed-attach-detach'] !== undefined;
+    known(caches, 'nodes', node)?.metadata.annotations?.[
+      'volumes.kubernetes.io/controller-managed-attach-detach'
+    ] !== undefined;
   return knownIn(caches, 'pods', namespace).filter(
-    (pod) => claimsOf(pod).some(({ key }) => key === keyOf(claim)) && isManaged(pod.spec.nodeName) && !isTerminated(pod),
+    (pod) =>
+      claimsOf(pod).some(({ key }) => key === keyOf(claim)) &&
+      isManaged(pod.spec.nodeName) &&
+      !isTerminated(pod),
   );
 }
 
@@ -162,7 +209,13 @@ function observe(work: Work, node: string, isWanted: boolean): void {
   const answer = answerIn(attachment, doing);
   if (answer !== undefined) conclude(work, node, doing, answer);
   else if (job.now < until) job.queue(job.key, until - job.now);
-  else conclude(work, node, doing, `timed out waiting for external-attacher of ${csi.driver} CSI driver to ${doing} volume ${csi.volumeHandle}`);
+  else
+    conclude(
+      work,
+      node,
+      doing,
+      `timed out waiting for external-attacher of ${csi.driver} CSI driver to ${doing} volume ${csi.volumeHandle}`,
+    );
 }
 
 type Deed = NonNullable<Place['doing']>;
@@ -183,12 +236,29 @@ function conclude(work: Work, node: string, deed: Deed, error: string): void {
   } else {
     const { failed } = placeOf(work, node);
     const wait = failed?.deed === deed ? Math.min(failed.wait * 2, BACKOFF.most) : BACKOFF.first;
-    mark(work, node, { is: 'uncertain', doing: null, until: job.now + wait, failed: { deed, wait } });
+    mark(work, node, {
+      is: 'uncertain',
+      doing: null,
+      until: job.now + wait,
+      failed: { deed, wait },
+    });
     job.queue(job.key, wait);
   }
   for (const pod of deed === 'attach' ? podsOn(work, node) : [])
-    if (error === '') job.report(pod, 'Normal', 'SuccessfulAttachVolume', `AttachVolume.Attach succeeded for volume "${name}" `);
-    else job.report(pod, 'Warning', 'FailedAttachVolume', `AttachVolume.Attach failed for volume "${name}" : ${error}`);
+    if (error === '')
+      job.report(
+        pod,
+        'Normal',
+        'SuccessfulAttachVolume',
+        `AttachVolume.Attach succeeded for volume "${name}" `,
+      );
+    else
+      job.report(
+        pod,
+        'Warning',
+        'FailedAttachVolume',
+        `AttachVolume.Attach failed for volume "${name}" : ${error}`,
+      );
 }
 
 /** IsMultiAttachAllowed. */
@@ -214,14 +284,22 @@ function* detach(work: Work, node: string): Sync {
   const cached = known(job.caches, 'nodes', node);
   const left = (unwantedSince ?? job.now) + UNMOUNTING - job.now;
   const isHealthy = cached !== null && isReady(cached) && isSince(job.release, 25);
-  const isOut = isSince(job.release, 26) && cached?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
-  const isForced = isOut || (left <= 0 && !isHealthy && !job.flags['disable-force-detach-on-timeout']);
+  const isOut =
+    isSince(job.release, 26) &&
+    cached?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
+  const isForced =
+    isOut || (left <= 0 && !isHealthy && !job.flags['disable-force-detach-on-timeout']);
   if (left > 0 && isMounted && !isForced) job.queue(job.key, left);
   if (isMounted && !isForced) return;
   // No disk is pulled on the word of a cache (verifyVolumeIsSafeToDetach).
   const live = yield* list(job, node, null);
   if (live?.status.volumesInUse?.includes(job.key) && !isForced) return;
-  if (isMounted) job.note('forceDetach', { volume: volume.metadata.name, node, why: isOut ? 'out-of-service' : 'timeout' });
+  if (isMounted)
+    job.note('forceDetach', {
+      volume: volume.metadata.name,
+      node,
+      why: isOut ? 'out-of-service' : 'timeout',
+    });
   yield* operate(work, node, 'detach');
 }
 
@@ -235,7 +313,8 @@ function* attach(work: Work, node: string): Sync {
   const isThere = placeOf(work, node).is === 'attached';
   const disk = volume.spec.gcePersistentDisk;
   const device = disk ? `/dev/disk/by-id/google-${disk.pdName}` : '';
-  if (isThere !== isListed(known(job.caches, 'nodes', node), job.key)) yield* list(job, node, isThere ? device : null);
+  if (isThere !== isListed(known(job.caches, 'nodes', node), job.key))
+    yield* list(job, node, isThere ? device : null);
 }
 
 /** Said once (reportMultiAttachError). */
@@ -251,9 +330,18 @@ function refuse(work: Work, node: string, holders: readonly string[]): void {
     const who = [
       near.length > 0 && `pod(s) ${near.map((one) => one.name).join(', ')}`,
       far > 0 && `${far} pod(s) in different namespaces`,
-    ].filter(Boolean).join(' and ');
-    const why = who ? `used by ${who}` : "exclusively attached to one node and can't be attached to another";
-    work.job.report(pod, 'Warning', 'FailedAttachVolume', `Multi-Attach error for volume "${name}" Volume is already ${why}`);
+    ]
+      .filter(Boolean)
+      .join(' and ');
+    const why = who
+      ? `used by ${who}`
+      : "exclusively attached to one node and can't be attached to another";
+    work.job.report(
+      pod,
+      'Warning',
+      'FailedAttachVolume',
+      `Multi-Attach error for volume "${name}" Volume is already ${why}`,
+    );
   }
 }
 
@@ -264,22 +352,35 @@ function* operate(work: Work, node: string, deed: Deed): Sync {
   mark(work, node, { doing: deed, until: job.now + ANSWERING });
   job.note(`${deed}ing`, { volume: volume.metadata.name, node });
   job.queue(job.key);
-  if (csi === undefined) return conclude(work, node, deed, yield* moveDisk(deed, volume, node));
+  if (csi === undefined) return conclude(work, node, deed, yield* handleDisk(deed, volume, node));
   const name = attachmentName(volume, node);
   const at = STORAGE_CACHES[ATTACHMENTS];
-  const spec = { attacher: csi.driver, nodeName: node, source: { persistentVolumeName: volume.metadata.name } };
+  const spec = {
+    attacher: csi.driver,
+    nodeName: node,
+    source: { persistentVolumeName: volume.metadata.name },
+  };
   const body = { apiVersion: at.apiVersion, kind: 'VolumeAttachment', metadata: { name }, spec };
   if (deed === 'attach' && attachmentAt(job.caches, name)) return;
   const { code, error } = yield* ask(
-    deed === 'attach' ? { method: 'POST', path: pathOf(at), body } : { method: 'DELETE', path: pathOf(at, { name }) },
+    deed === 'attach'
+      ? { method: 'POST', path: pathOf(at), body }
+      : { method: 'DELETE', path: pathOf(at, { name }) },
   );
   if (error === '' || code === (deed === 'attach' ? 409 : 404)) return;
-  const what = deed === 'attach' ? 'attacher.Attach failed' : `detacher.Detach failed to delete VolumeAttachment [${name}]`;
+  const what =
+    deed === 'attach'
+      ? 'attacher.Attach failed'
+      : `detacher.Detach failed to delete VolumeAttachment [${name}]`;
   conclude(work, node, deed, `kubernetes.io/csi: ${what}: ${error}`);
 }
 
 /** Tells the kubelet that it may mount the disk, or with null that it may not any more. Gives the node as it is then. */
-function* list({ key }: SyncContext<Places>, name: string, devicePath: string | null): Sync<Node | null> {
+function* list(
+  { key }: SyncContext<Places>,
+  name: string,
+  devicePath: string | null,
+): Sync<Node | null> {
   const read = getting('nodes', name);
   const answer = yield* ask(read);
   if (answer.code === 404) return null;
@@ -289,6 +390,11 @@ function* list({ key }: SyncContext<Places>, name: string, devicePath: string | 
   if (devicePath !== null) all.push({ name: key, devicePath });
   // The list is written as a whole, and another worker may be at it for another disk.
   const { resourceVersion } = node.metadata;
-  const body = { metadata: { resourceVersion }, status: { volumesAttached: all.length > 0 ? all : null } };
-  return yield* must<Node>(yield* ask({ method: 'PATCH', path: `${read.path}/status`, headers: STRATEGIC, body }));
+  const body = {
+    metadata: { resourceVersion },
+    status: { volumesAttached: all.length > 0 ? all : null },
+  };
+  return yield* must<Node>(
+    yield* ask({ method: 'PATCH', path: `${read.path}/status`, headers: STRATEGIC, body }),
+  );
 }

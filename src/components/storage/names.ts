@@ -1,0 +1,28 @@
+import type { Names } from '../contract';
+import type { ClusterSpec } from '../spec';
+import type { StorageView } from './types';
+
+const SIDECARS = { local: ['provisioner'], csi: ['provisioner', 'attacher'], 'in-tree': [] };
+
+export function sidecarsOf({ kube }: ClusterSpec): readonly string[] {
+  return kube?.storage ? SIDECARS[kube.storage.driver] : [];
+}
+
+export const storageNames: Names = {
+  entities: { storage: sidecarsOf },
+  processes: { storage: sidecarsOf },
+  machines: sidecarsOf,
+  happenings: [
+    'provisioned',
+    'reclaimed',
+    'attaching',
+    'attached',
+    'multiAttach',
+    'forceDetach',
+    'detaching',
+    'detached',
+  ],
+  found: {
+    storage: ({ id, name }: StorageView) => ({ id, title: { en: name, ko: name }, words: id }),
+  },
+};
