@@ -282,7 +282,7 @@ export interface SimPart {
     cluster: ClusterSpec,
     seed: number,
     later: readonly string[],
-    parts: Parts,
+    parts?: Parts,
   ): readonly Founded[];
   /** What comes with its installation; it is there before the API server answers anybody. */
   addons?(kube: KubeSpec): readonly Addon[];

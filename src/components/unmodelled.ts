@@ -7,6 +7,7 @@ import { MANAGER_FLAGS } from './controllers/flagNames';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
 import { type Guess, guessesIn } from './kubelet/sim/software';
 import type { KubeSpec } from './spec';
+import { PROVISIONERS } from './storage/types';
 import type { Deed } from './verb';
 
 /**
@@ -187,24 +188,27 @@ const GAPS: readonly Gap[] = [
   },
   {
     at: /^StorageClass\.provisioner$/,
-    unless: (name) => name === 'kubernetes.io/no-provisioner',
+    unless: (name, kube) =>
+      name === 'kubernetes.io/no-provisioner' ||
+      name === (kube?.storage && PROVISIONERS[kube.storage.driver]),
     en: (name) => [
-      `Provisioners are not modelled yet, so "${name}" makes and deletes no volumes`,
-      'a claim of this class stays Pending until you create a PersistentVolume for it',
+      `No provisioner "${name}" runs here, so it makes and deletes no volumes`,
+      'create a PersistentVolume for each claim, or write cluster.storage: local in the scenario and use the class standard',
     ],
     ko: (name) => [
-      `프로비저너는 아직 모델에 없어서 "${name}"도 볼륨을 만들거나 지우지 않아요`,
-      '이 클래스의 클레임은 PersistentVolume을 직접 만들 때까지 Pending에 머물러요',
+      `"${name}" 프로비저너는 여기서 돌지 않아서 볼륨을 만들거나 지우지 않아요`,
+      'PersistentVolume을 직접 만들거나, 시나리오에 cluster.storage: local을 적고 standard 클래스를 쓰세요',
     ],
   },
   {
     at: /^PersistentVolume\.spec\.csi\.driver$/,
+    unless: (_, kube) => (kube?.storage?.driver ?? 'local') !== 'local',
     en: (name) => [
-      `Attaching is not modelled yet, so a volume of "${name}" is mounted at once, even on two nodes`,
+      `Without cluster.storage: csi nothing is attached, so a volume of "${name}" is mounted at once, even on two nodes`,
       'a real ReadWriteOnce disk keeps the second pod waiting with a Multi-Attach error',
     ],
     ko: (name) => [
-      `볼륨 연결(attach)은 아직 모델에 없어서 "${name}" 볼륨이 노드 두 곳에서도 바로 마운트돼요`,
+      `cluster.storage: csi가 없으면 연결(attach)을 건너뛰어서 "${name}" 볼륨이 노드 두 곳에서도 바로 마운트돼요`,
       '실제 ReadWriteOnce 디스크라면 두 번째 파드는 Multi-Attach 오류로 기다려요',
     ],
   },

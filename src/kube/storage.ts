@@ -166,18 +166,10 @@ export function driverOf({ provisioner }: StorageClass): string {
   return MIGRATED.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ?? provisioner;
 }
 
-/** Who makes a cluster's volumes: a provisioner of folders, a CSI driver of the cloud, or the controller-manager itself. */
-export const PROVISIONERS = {
-  local: 'orrery.example/local-path',
-  csi: 'disk.csi.orrery.example',
-  'in-tree': 'kubernetes.io/gce-pd',
-} as const;
-export type StorageDriver = keyof typeof PROVISIONERS;
-
 /** As a node's status names a volume (GetUniqueVolumeName); '' = it is no disk. */
 export function diskNameOf({ spec: { csi, gcePersistentDisk: disk } }: PersistentVolume): string {
   if (csi) return `kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`;
-  return disk ? `${PROVISIONERS['in-tree']}/${disk.pdName}` : '';
+  return disk ? `kubernetes.io/gce-pd/${disk.pdName}` : '';
 }
 
 /** By these annotations scheduler, binder and provisioner talk to each other (component-helpers storage/volume). */

@@ -24,7 +24,7 @@ export const apiserver: SimPart = {
       id: `apiserver/${name}`,
       // There are names only where there is a cluster.
       state: {
-        ...(parts.storage?.addons && { addons: parts.storage.addons(kube as KubeSpec) }),
+        ...(parts?.storage?.addons && { addons: parts.storage.addons(kube as KubeSpec) }),
         ...stateOf(name, kube as KubeSpec, seed, {
           endpoints: etcd.members.map(memberId),
           at: i,

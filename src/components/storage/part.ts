@@ -1,7 +1,6 @@
 import type { Component } from '../../kernel/types';
 import type { Addon } from '../../kube/api';
 import { RBAC } from '../../kube/rbac';
-import { PROVISIONERS } from '../../kube/storage';
 import { flagsOf } from '../controllers/managerFlags';
 import type { Lender } from '../controllers/sim/manager';
 import { managerOf, newManager } from '../controllers/sim/managing';
@@ -13,6 +12,7 @@ import { attachDetachOf } from './sim/attachDetach';
 import { attacher } from './sim/attacher';
 import { inTreePlugin, provisionerOf } from './sim/provisioning';
 import type { StorageSpec, StorageView } from './types';
+import { PROVISIONERS } from './types';
 
 /** The sidecars' own defaults. */
 const LINE = { 'leader-elect': 'false', 'kube-api-qps': '5', 'kube-api-burst': '10' };

@@ -1,10 +1,17 @@
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
-import type { PersistentVolume, StorageDriver } from '../../kube/storage';
+import type { PersistentVolume } from '../../kube/storage';
 
-/** Who makes volumes, and what the default class `standard` says. */
+/** Who makes a cluster's volumes: a provisioner of folders, a CSI driver of the cloud, or the controller-manager itself. */
+export const PROVISIONERS = {
+  local: 'orrery.example/local-path',
+  csi: 'disk.csi.orrery.example',
+  'in-tree': 'kubernetes.io/gce-pd',
+} as const;
+
+/** One of those, and what the default class `standard` says. */
 export interface StorageSpec {
-  readonly driver: StorageDriver;
+  readonly driver: keyof typeof PROVISIONERS;
   readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
   readonly reclaimPolicy: 'Delete' | 'Retain';
 }
@@ -20,7 +27,10 @@ export interface StorageView {
 }
 
 /** What the attach/detach controller believes, by `diskNameOf`. It keeps the volume, which may go before its disk is detached. */
-export type Places = SortedMap<{ readonly volume: PersistentVolume; readonly nodes: SortedMap<Place> }>;
+export type Places = SortedMap<{
+  readonly volume: PersistentVolume;
+  readonly nodes: SortedMap<Place>;
+}>;
 
 /** Of one disk on one node. */
 export interface Place {

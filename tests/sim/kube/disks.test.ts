@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { PROVIDER, type ProviderState } from '../../../src/components/cloud/types';
 import type { KubeletState } from '../../../src/components/kubelet/types';
+import { PROVISIONERS } from '../../../src/components/storage/types';
 import { draw } from '../../../src/kernel/draw';
-import {
-  type PersistentVolume,
-  type PersistentVolumeClaim,
-  PROVISIONERS,
-  type VolumeAttachment,
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  VolumeAttachment,
 } from '../../../src/kube/storage';
 import type { KubeEvent, Node, Pod } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
@@ -19,7 +19,10 @@ const MANAGER = 'controller-manager';
 function boot(driver: string, more = {}) {
   return new KubeCluster({
     cluster: {
-      nodes: 2,
+      nodes: ['node-a', 'node-b'].map((name) => ({
+        name,
+        labels: { 'topology.kubernetes.io/zone': 'a' },
+      })),
       etcd: { members: 1 },
       controllers: { flags: { 'leader-elect': false } },
       storage: { driver, ...more },
@@ -76,6 +79,7 @@ function used(driver: string) {
     claim(cluster);
     user(cluster, 'a', on('node-a'));
     cluster.for(20);
+    expect(running(cluster)).toEqual(['a']);
     inUse.set(driver, cluster);
   }
   return (inUse.get(driver) as KubeCluster).fork();
@@ -84,7 +88,6 @@ function used(driver: string) {
 describe('the provisioner', () => {
   test('B1-05: it makes a volume where the scheduler says, and none for a pod that names its node', () => {
     const cluster = used('local');
-    expect(running(cluster)).toEqual(['a']);
     expect(said(cluster, /^Provisioning/)).toEqual([
       'External provisioner is provisioning volume for claim "default/c"',
       'Successfully provisioned volume PV',

@@ -131,8 +131,9 @@ export function founding(turn: ServerTurn): ApiRequest | null {
   if (!cache.isReady || state.founded >= dueOf(state)) return null;
   if (inFlight.some(({ request }) => request.client === self)) return null;
   for (let next = state.founded; next < dueOf(state); next += 1) {
-    const { resource, object } = (FOUNDED[next] ??
-      state.addons?.[next - FOUNDED.length]) as (typeof FOUNDED)[number]; // within the list
+    const { resource, object } = [...FOUNDED, ...(state.addons ?? [])][
+      next
+    ] as (typeof FOUNDED)[number]; // within the list
     const { metadata } = object as {
       readonly metadata: { readonly name: string; readonly namespace?: string };
     };

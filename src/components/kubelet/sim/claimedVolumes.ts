@@ -1,10 +1,12 @@
 import type { Micros } from '../../../kernel/types';
-import { isSince } from '../../../kube/release';
 import { pathOf } from '../../../kube/api';
 import { type Answer, call, callAfter } from '../../../kube/client/apiClient';
 import { type Change, cachedOne, follow } from '../../../kube/client/informer';
+import { isSince } from '../../../kube/release';
 import {
-  type ClaimUse, type CSIDriver, diskNameOf, PROVISIONERS,
+  type ClaimUse,
+  type CSIDriver,
+  diskNameOf,
   isMadeFor,
   notMadeFor,
   type PersistentVolume,
@@ -12,6 +14,7 @@ import {
   reaches,
 } from '../../../kube/storage';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
+import { PROVISIONERS } from '../../storage/types';
 import { type Fetched, ZONE } from '../types';
 import { type KubeletTurn, say } from './kubeletTurn';
 import { tendNode } from './nodeStatus';
@@ -81,10 +84,14 @@ function keep(turn: KubeletTurn, own: string, found: Fetched): void {
 }
 
 /** Returns whether the answer was for this. */
-export function hearFetched(turn: KubeletTurn, { what, body, error, code, request }: Answer): boolean {
+export function hearFetched(
+  turn: KubeletTurn,
+  { what, body, error, code, request }: Answer,
+): boolean {
   if (what.type === 'CSINODE') {
     const { method, path } = request;
-    if (error !== '' && code !== 409) callAfter(turn, REGISTERING, { method, path, body: request.body }, what);
+    if (error !== '' && code !== 409)
+      callAfter(turn, REGISTERING, { method, path, body: request.body }, what);
     return true;
   }
   if (what.type !== 'FETCHING') return false;
@@ -113,7 +120,8 @@ export function releaseClaims(turn: KubeletTurn, uid: string): void {
 export function registerDriver(turn: KubeletTurn, { informer, type, object }: Change): void {
   const { storage, connection } = turn.state;
   if (informer !== 'nodes' || type !== 'added') return;
-  if (!('csidrivers' in connection.informers)) follow(turn, 'csidrivers', { apiVersion: STORAGE, resource: 'csidrivers', query: '' });
+  if (!('csidrivers' in connection.informers))
+    follow(turn, 'csidrivers', { apiVersion: STORAGE, resource: 'csidrivers', query: '' });
   if (storage !== 'csi') return;
   const { name, uid } = object.metadata;
   const body = {
@@ -136,21 +144,37 @@ function isAttachable({ state }: KubeletTurn, { spec }: PersistentVolume): boole
  * A disk is mounted only when the Node says both that it is in use, so that nobody pulls it, and that it is attached
  * (VerifyControllerAttachedVolume). Returns until when the pod waits for that; null = it need not.
  */
-export function awaitDisks(turn: KubeletTurn, pod: Pod, volumes: readonly (PersistentVolume & { readonly name: string })[]): Micros | null {
+export function awaitDisks(
+  turn: KubeletTurn,
+  pod: Pod,
+  volumes: readonly (PersistentVolume & { readonly name: string })[],
+): Micros | null {
   const { state, now } = turn;
   const disks = state.storage ? volumes.filter((one) => isAttachable(turn, one)) : [];
   if (disks.length === 0) return null;
   const { uid } = pod.metadata;
-  const { volumesInUse = [], volumesAttached = [] } = cachedOne<Node>(state, 'nodes', state.spec.name)?.status ?? {};
+  const { volumesInUse = [], volumesAttached = [] } =
+    cachedOne<Node>(state, 'nodes', state.spec.name)?.status ?? {};
   const usable = volumesInUse.filter((one) => volumesAttached.some(({ name }) => name === one));
-  const missing = disks.flatMap((one) => (usable.includes(diskNameOf(one)) ? [] : one.name)).join(' ');
+  const missing = disks
+    .flatMap((one) => (usable.includes(diskNameOf(one)) ? [] : one.name))
+    .join(' ');
   const before = state.disks?.[uid];
   const due = before?.awaitedUntil ?? now + ATTACHING;
   // Later releases only log it.
   if (missing !== '' && now >= due && !isSince(state.release, 28))
-    say(turn, pod, 'Warning', 'FailedMount', `Unable to attach or mount volumes: unmounted volumes=[${missing}], unattached volumes=[${missing}]: timed out waiting for the condition`);
+    say(
+      turn,
+      pod,
+      'Warning',
+      'FailedMount',
+      `Unable to attach or mount volumes: unmounted volumes=[${missing}], unattached volumes=[${missing}]: timed out waiting for the condition`,
+    );
   const awaitedUntil = missing === '' ? null : now < due ? due : now + ATTACHING;
-  turn.state = { ...turn.state, disks: { ...state.disks, [uid]: { names: disks.map(diskNameOf), awaitedUntil } } };
+  turn.state = {
+    ...turn.state,
+    disks: { ...state.disks, [uid]: { names: disks.map(diskNameOf), awaitedUntil } },
+  };
   if (before === undefined) tendNode(turn);
   return awaitedUntil;
 }

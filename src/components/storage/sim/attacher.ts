@@ -1,4 +1,4 @@
-import { type CSINode, PROVISIONERS, type VolumeAttachment } from '../../../kube/storage';
+import type { CSINode, VolumeAttachment } from '../../../kube/storage';
 import { timestamp } from '../../../kube/time';
 import { known } from '../../controllers/sim/caches';
 import {
@@ -9,6 +9,7 @@ import {
   type Sync,
   type SyncContext,
 } from '../../controllers/sim/syncing';
+import { PROVISIONERS } from '../types';
 import {
   amending,
   attachmentAt,

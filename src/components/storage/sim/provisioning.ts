@@ -6,7 +6,6 @@ import {
   classOf,
   ORDERED_FROM,
   PROVISIONED_BY,
-  PROVISIONERS,
   type StorageClass,
   type PersistentVolume as Volume,
 } from '../../../kube/storage';
@@ -24,6 +23,7 @@ import {
   type SyncContext,
 } from '../../controllers/sim/syncing';
 import { ZONE } from '../../kubelet/types';
+import { PROVISIONERS } from '../types';
 import {
   amending,
   attachmentsOf,

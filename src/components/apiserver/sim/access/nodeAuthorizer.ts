@@ -103,8 +103,9 @@ function unrelated(
   if (name === '') return 'No Object name found';
   const wanted = `${resource}/${namespace}/${name}`;
   const isRelated =
-    resource === 'pods'
-      ? (cache.objects.get(`/registry/${wanted}`) as Pod | undefined)?.spec.nodeName === node
+    resource === 'pods' || resource === 'volumeattachments'
+      ? (cache.objects.get(`/registry/${wanted.replace('//', '/')}`) as Pod | undefined)?.spec
+          .nodeName === node
       : relatedTo<Pod>(cache, nodeTopic(node)).some((pod) => needsOf(cache, pod).includes(wanted));
   return isRelated ? '' : `no relationship found between node '${node}' and this object`;
 }
