@@ -1,5 +1,6 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
+import { CLOUD_MANAGER, CLOUD_RIGHTS } from '../cloud/types';
 import type { SimPart } from '../contract';
 import { memberId } from '../etcd/members';
 import type { KubeSpec } from '../spec';
@@ -50,7 +51,7 @@ export const apiserver: SimPart = {
 
 function stateOf(
   name: string,
-  { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
+  { epoch, release, apiserver, kubelets, hasMetrics, cloud }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -75,6 +76,7 @@ function stateOf(
     },
     nodes: kubelets.map((one) => one.name),
     ...(hasMetrics && { metrics: {} }),
+    ...(cloud && { addOns: { [CLOUD_MANAGER]: CLOUD_RIGHTS } }),
     cache: NO_CACHE,
     inFlight: [],
     seating: {},

@@ -48,7 +48,7 @@ export interface Version extends Instant {
 }
 
 const FOLLOWED =
-  /^\/registry\/(pods|deployments|replicasets|controllers|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers|minions|resourcequotas|persistentvolumeclaims)\//;
+  /^\/registry\/(pods|deployments|replicasets|controllers|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers|minions|resourcequotas|persistentvolumeclaims|volumeattachments)\//;
 
 /** From what etcd has told the API servers: the store itself forgets with each compaction. */
 export const pastOf = runIndex(
