@@ -495,7 +495,7 @@ test('a pod waits for its disk: to be made, to be attached, to leave another nod
     timeline: [
       { at: '1s', do: 'crash', target: 'provisioner' },
       { at: '7s', do: 'restart', target: 'provisioner' },
-      { at: '15s', do: 'scale', name: 'web', replicas: 2 },
+      { at: '15s', do: 'scale', object: 'deployment/web', replicas: 2 },
     ],
     expect: [],
     until: '17s',
