@@ -15,6 +15,7 @@ import type { JobsView } from './controllers/jobScenery';
 import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
 import { controllersSeen } from './controllers/observe';
+import type { NamespaceView } from './controllers/serviceViews';
 import type { ControllersView } from './controllers/types';
 import type { RevisionsView } from './etcd/browse';
 import { etcdNames } from './etcd/names';
@@ -297,6 +298,7 @@ export type ViewObject =
   | SchedulerView
   | PlacementView
   | ControllersView
+  | NamespaceView
   | JobsView
   | QueueView
   | ManagersView

@@ -5,6 +5,7 @@ import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
 import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
+import * as namespace from '../../src/components/controllers/page/services/NamespaceFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import { fetchAnswers } from '../../src/components/list';
 import { pastFlight } from '../../src/components/observe';
@@ -30,7 +31,7 @@ function pictureAt(
   step = history.stepAt(at + 1),
 ): string {
   const { sheets } =
-    [owners, copies, queue, managers, jobs].find(
+    [namespace, owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
@@ -121,6 +122,24 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(options).toContain('--leader-elect-lease-duration=15s');
 });
 
+test.each(SEEDS)('quiet-controllers shows the silent API only after the guess, seed %i', (seed) => {
+  const [made, picked, listed, ready, asked, silent, behind, said, gone] = picturesOf(
+    'quiet-controllers',
+    seed,
+  );
+  expect(made).toMatch(/team Active Service account default/);
+  expect(picked).toMatch(
+    /web-1 app=web ready web-2 app=web not ready db app=db not chosen Service/,
+  );
+  expect(listed).toMatch(/Endpoints [\d.]+ ready [\d.]+ not ready kept/);
+  expect(ready).toMatch(/Endpoints ([\d.]+ ready ){2}kept/);
+  expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
+  expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no answer 40/);
+  expect(behind).toContain('metrics-server no endpoints');
+  expect(said).toMatch(/Discovery failed for some groups, 1 failing: .* metrics.k8s.io\/v1beta1$/);
+  expect(gone).toMatch(/APIs nothing left gone$/);
+});
+
 test('work-queue has one row for each deleted pod, and no old result beside them', () => {
   const after = taskOf('work-queue');
   expect(after(0.8).match(/a pod deleted/g)).toHaveLength(2);
@@ -151,6 +170,7 @@ test.each([
   ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
   ['work-queue', /2 missing API server Wait .* 9 wanted 7 there/],
   ['one-binary', /Copy 1 works .* Copy 2 cut off .* ✕/],
+  ['quiet-controllers', /Services 1 left .* example.com\/backup in 1 resource instances$/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
 ])('%s tells the result of its task only when the picture has it', (id, result) => {

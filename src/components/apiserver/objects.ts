@@ -11,12 +11,14 @@ import type {
   DaemonSet,
   Deployment,
   KubeObject,
+  Namespace,
   Node,
   Pod,
   PodDisruptionBudget,
   PriorityClass,
   ReplicaSet,
   ReplicationController,
+  Service,
   StatefulSet,
 } from '../../kube/types';
 import type { ClusterWorld } from '../contract';
@@ -104,6 +106,8 @@ type Listed =
   | StatefulSet
   | ReplicationController
   | Autoscaler
+  | Service
+  | Namespace
   | CSINode
   | PodDisruptionBudget
   | PriorityClass;
@@ -157,7 +161,7 @@ export function storedObjects(store: Mvcc | null): KubeObject[] {
     .map(decode);
 }
 
-function entriesOf(store: Mvcc | null) {
+export function entriesOf(store: Mvcc | null) {
   return store === null
     ? []
     : keysAt(store, prefixInterval(REGISTRY), store.revision).filter(
@@ -193,6 +197,9 @@ function viewOf(object: KubeObject): ObjectView | null {
       return viewListed(object as Listed); // or of a kind without a gist
   }
 }
+
+/** Namespaces. */
+export const OF_EVERY_CLUSTER = /^(default|kube-(system|public|node-lease))$/;
 
 const MAKERS = ['StatefulSet', 'DaemonSet', 'ReplicationController', 'Job', 'CronJob'];
 
@@ -250,6 +257,15 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
       const { succeeded = 0, conditions } = object.status ?? {};
       return [`${succeeded}/${object.spec.completions ?? 1}`, !isTrue(conditions, 'Complete')];
     }
+    case 'Service': {
+      if (keyOf(object) === 'default/kubernetes') return null;
+      const { type = '' } = object.spec;
+      const isPending = type === 'LoadBalancer' && !object.status?.loadBalancer?.ingress?.length;
+      return isPending ? ['<pending>', true] : [type];
+    }
+    case 'Namespace':
+      if (object.metadata.deletionTimestamp) return ['Terminating', true];
+      return OF_EVERY_CLUSTER.test(object.metadata.name) ? null : ['Active'];
     case 'CronJob':
       return object.spec.suspend ? ['Suspended', true] : [object.spec.schedule];
     case 'StorageClass':

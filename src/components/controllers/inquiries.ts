@@ -5,6 +5,7 @@ import { workloadCourse } from './course';
 import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
+import { namespaceAt, servicesAt } from './serviceViews';
 import { controllerOf } from './sim/caches';
 import { runAt, whyShort, workloadTurns } from './workloads';
 
@@ -25,6 +26,8 @@ export const answers = {
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
     workloadTurns,
+    services: servicesAt,
+    namespace: namespaceAt,
   },
   scenery(moment, { figure }) {
     const view = SCENERY[figure]?.(moment) ?? null;
@@ -37,6 +40,7 @@ const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
   jobs: jobsAt,
   owners: ownersAt,
   queue: queueAt,
+  namespace: (moment) => namespaceAt(moment, { id: '' }),
   managers: (moment) => managersAt(moment, ownersAt(moment)),
 };
 

@@ -7,7 +7,7 @@ import { lineOf } from './typedLine';
 import type { Named } from './types';
 import { nameable, named, offer, run } from './verbs';
 
-/** How a rollout is begun, and taken back. */
+/** How a rollout is begun and taken back, and how its pods get a Service. */
 
 const rolled = {
   object: v.pipe(
@@ -102,4 +102,42 @@ const rollBack = verb('rollBack', {
     }),
 });
 
-export const rolloutVerbs = [setImage, rollBack] as const;
+const expose = verb('expose', {
+  on: 'kubernetes',
+  about:
+    'kubectl expose: a Service for a Deployment, ReplicaSet or pod, of its name or called `service`. Without `port` it has those of the containers.',
+  example: { object: 'deployment/web', port: 80, type: 'LoadBalancer' },
+  fields: {
+    ...rolled,
+    object: v.pipe(
+      named.object,
+      v.regex(
+        /^(deploy|rs|po|(deployment|replicaset|pod)s?)(\.apps)?\//,
+        'write deployment/NAME, replicaset/NAME or pod/NAME',
+      ),
+    ),
+    port: v.optional(integer(1, 65_535)),
+    type: v.optional(
+      v.picklist(
+        ['ClusterIP', 'NodePort', 'LoadBalancer'],
+        'write ClusterIP, NodePort or LoadBalancer',
+      ),
+    ),
+    service: v.optional(word('write a name such as web')),
+  },
+  direct: ({ port, type, service, ...rest }) =>
+    run(
+      {
+        verb: 'expose',
+        object: objectOf(rest),
+        ...(port && { port }),
+        ...(type && { type }),
+        ...(service && { service }),
+      },
+      rest.by,
+    ),
+  label: (action) => lineOf({ ...action, verb: 'expose', object: objectOf(action) }),
+  words: { en: ({ object }) => `expose ${object}`, ko: ({ object }) => `${object} 서비스 만들기` },
+});
+
+export const rolloutVerbs = [setImage, rollBack, expose] as const;

@@ -36,6 +36,11 @@ function taskOf(order: Order): string {
       return `kubectl set image ${wordsOf(order.object)} ${order.container}=${order.image}`;
     case 'rollBack':
       return `kubectl rollout undo ${wordsOf(order.object)}${order.toRevision === 0 ? '' : ` --to-revision=${order.toRevision}`}`;
+    case 'expose': {
+      const flags = Object.entries({ port: order.port, type: order.type, name: order.service });
+      const given = flags.map(([flag, value]) => (value ? ` --${flag}=${value}` : ''));
+      return `kubectl expose ${wordsOf(order.object)}${given.join('')}`;
+    }
     case 'delete': {
       const { gracePeriod } = order;
       const grace = gracePeriod === null ? '' : ` --grace-period=${gracePeriod}`;

@@ -68,6 +68,14 @@ type Task =
       readonly container: string;
       readonly image: string;
     }
+  | {
+      readonly verb: 'expose';
+      readonly object: Named;
+      /** `--port`, `--type`, `--name`. */
+      readonly port?: number | undefined;
+      readonly type?: string | undefined;
+      readonly service?: string | undefined;
+    }
   /** 0 = the one before the newest. */
   | { readonly verb: 'rollBack'; readonly object: Named; readonly toRevision: number }
   /** Each change as it is typed: `disk=ssd`, `repair:NoSchedule`; with `-` at its end it is taken off. */

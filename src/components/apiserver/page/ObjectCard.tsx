@@ -17,6 +17,7 @@ import type { PodView, WorkloadView } from '../objects';
 import { type ObjectTexts, texts } from './objectTexts';
 
 const WhyShort = part(() => import('../../controllers/page/WhyShort'));
+const WhyWaiting = part(() => import('../../controllers/page/services/WhyWaiting'));
 
 /** What stands in a column and says nothing. */
 const NOTHING = ['', '<none>', '<unset>', 'N/A'];
@@ -54,6 +55,7 @@ export default function ObjectCard({ id }: { id: string }) {
         sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
       />
       {WORKLOAD.test(id) && <WhyShort id={id} />}
+      {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}

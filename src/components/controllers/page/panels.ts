@@ -76,6 +76,35 @@ export const jobsPicture = panel({
   load: async () => ({ default: (await import('./JobsFigure')).JobsPanel }),
 });
 
+/** From any Service's selector to its endpoints and its load balancer. */
+export const services = panel({
+  ...workload,
+  name: 'services',
+  title: { en: 'Services', ko: '서비스' },
+  asked: {
+    open: { en: 'Show Services and their endpoints', ko: '서비스와 엔드포인트 보기' },
+    close: { en: 'Close the Services', ko: '서비스 닫기' },
+    words: 'kubectl expose selector EndpointSlice LoadBalancer 셀렉터 로드 밸런서',
+  },
+  load: () => import('./services/ServicesPanel'),
+});
+
+/** A namespace with such a Service in it, and the APIs that are asked before it may go. */
+export const namespace = figure({
+  name: 'namespace',
+  layers: ['account', 'service', 'endpoints', 'held', 'apis', 'backend', 'conditions', 'retry'],
+  asks: 'below',
+  glides: true,
+  load: () => import('./services/NamespaceFigure'),
+});
+
+export const namespacePicture = panel({
+  ...jobsPicture,
+  name: 'namespace',
+  figure: 'namespace',
+  load: async () => ({ default: (await import('./services/NamespaceFigure')).NamespacePanel }),
+});
+
 /** Controllers as lanes of one process. */
 export const lanes = panel({
   name: 'controllers',

@@ -53,11 +53,11 @@ export function creating(cache: Cache, body: KubeObject): Ask {
 }
 
 /** Whoever has no selector writes the endpoints himself. */
-function choosesPods({ spec }: Service): boolean {
+export function choosesPods({ spec }: Service): boolean {
   return spec.type !== 'ExternalName' && Object.keys(spec.selector ?? {}).length > 0;
 }
 
-function chooses({ spec }: Service, { metadata }: Pod): boolean {
+export function chooses({ spec }: Service, { metadata }: Pod): boolean {
   return selects({ matchLabels: spec.selector ?? {} }, metadata.labels);
 }
 

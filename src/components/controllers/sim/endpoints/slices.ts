@@ -137,7 +137,7 @@ function grouped({ caches, key }: SyncContext<Memory>, service: Service, pods: r
   return { groups, errors };
 }
 
-function endpointOf(pod: Pod, service: Service, zone: string | undefined): Endpoint {
+export function endpointOf(pod: Pod, service: Service, zone: string | undefined): Endpoint {
   const { publishNotReadyAddresses = false, trafficDistribution } = service.spec;
   const serving = isReady(pod);
   const terminating = pod.metadata.deletionTimestamp !== undefined;
