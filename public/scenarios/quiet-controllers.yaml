@@ -78,8 +78,8 @@ lesson:
     stop: { moment: account }
     show: [account]
     clauses:
-      - en: You create the namespace `team`.
-        ko: 네임스페이스 `team`을 만들어요.
+      - en: You create a namespace, a folder called `team`.
+        ko: 폴더 같은 네임스페이스 `team`을 만들어요.
       - en: A service account appears in it by itself.
         ko: 서비스 어카운트가 저절로 생겨요.
         when: { moment: account }
@@ -87,10 +87,10 @@ lesson:
   - stop: { moment: exposed }
     show: [account, service]
     clauses:
-      - en: You add three pods and a Service.
-        ko: 파드 셋과 서비스를 넣어요.
-      - en: Its selector picks pods by their label.
-        ko: 서비스의 셀렉터는 라벨로 파드를 골라요.
+      - en: You add pods and a Service, one address for many.
+        ko: 파드들과, 그 대표 주소인 서비스를 넣어요.
+      - en: Its selector picks them by label.
+        ko: 셀렉터가 라벨로 파드를 골라요.
         when: { moment: exposed }
     noteRef: C3
   - stop: { moment: exposed, plus: 300ms }

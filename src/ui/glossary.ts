@@ -144,6 +144,19 @@ export const TERMS: readonly Term[] = [
     lesson: 'jobs',
   },
   {
+    name: { en: 'service account', ko: '서비스 어카운트' },
+    does: { en: 'tells the API server who a pod is.', ko: '파드가 누구인지 API 서버에 알려 줘요.' },
+    lesson: 'quiet-controllers',
+  },
+  {
+    name: { en: 'endpoint', ko: '엔드포인트' },
+    does: {
+      en: 'names the address of one pod behind a Service.',
+      ko: '서비스 뒤에 있는 파드 하나의 주소를 가리켜요.',
+    },
+    lesson: 'quiet-controllers',
+  },
+  {
     name: { en: 'Service', ko: '서비스' },
     does: { en: 'leads requests to pods that are ready.', ko: '준비된 파드로 요청을 보내요.' },
     lesson: 'quiet-controllers',

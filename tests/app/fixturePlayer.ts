@@ -165,6 +165,8 @@ export class FixturePlayer implements Player {
         cast: { tokens: [], namespaces: [], users: [] },
       },
       auditLog: [],
+      services: { choices: [], exposable: [], service: null },
+      namespace: null,
       whyShort: null,
       workloadCourse: null,
       workloadTurns: [],

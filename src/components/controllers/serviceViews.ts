@@ -1,4 +1,5 @@
 import type { Micros } from '../../kernel/types';
+import { keyOf } from '../../kube/api';
 import { type Endpoint, type EndpointSlice, SERVICE_NAME } from '../../kube/endpoints';
 import { sinceStart } from '../../kube/time';
 import type { Deployment, KubeObject, Labels, Namespace, Pod, Service } from '../../kube/types';
@@ -9,6 +10,7 @@ import { availabilityOf } from '../apiserver/kinds/webhookKinds';
 import { entriesOf, OF_EVERY_CLUSTER } from '../apiserver/objects';
 import { decode } from '../apiserver/sim/etcd';
 import { groupOf } from '../apiserver/sim/status';
+import { PROVIDER, type ProviderState } from '../cloud/types';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { runIndex } from '../noted';
@@ -231,7 +233,8 @@ function balancerOf(run: Run, service: Service): Balancer {
   const said = run.eventsOf(service).filter(({ reason = '' }) => reason.includes('LoadBalancer'));
   const result = said.findLast(({ reason = '' }) => !reason.endsWith('ingLoadBalancer'));
   const warning = result?.type === 'Warning' ? `${result.reason}: ${plainly(result)}` : '';
-  const provider = undefined;
+  const provider = run.moment.world.entities.get(PROVIDER)?.state as ProviderState | undefined;
+  const made = provider?.loadBalancers.findLast((one) => one.service === keyOf(service));
   function state(): Balancer['state'] {
     if (service.metadata.deletionTimestamp) return 'going';
     if (address !== '') return 'there';
@@ -239,7 +242,7 @@ function balancerOf(run: Run, service: Service): Balancer {
     if (provider === undefined) return 'noCloud';
     return warning ? 'refused' : said.length > 0 ? 'ordered' : 'unheard';
   }
-  return { state: state(), address, warning, hosts: [] };
+  return { state: state(), address, warning, hosts: made?.hosts ?? [] };
 }
 
 export interface NamespaceView {

@@ -106,7 +106,7 @@ const expose = verb('expose', {
   on: 'kubernetes',
   about:
     'kubectl expose: a Service for a Deployment, ReplicaSet or pod, of its name or called `service`. Without `port` it has those of the containers.',
-  example: { object: 'deployment/web', port: 80, type: 'LoadBalancer' },
+  example: { object: 'deployment/web', port: 80, type: 'LoadBalancer', service: 'shop' },
   fields: {
     ...rolled,
     object: v.pipe(

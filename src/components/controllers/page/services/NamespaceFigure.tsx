@@ -51,7 +51,10 @@ const SECOND = 1_000_000;
 function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
   const view = instant.objects.get('namespace');
   if (view?.kind !== 'namespace') return [];
-  const { width, height } = isNarrow ? NARROW : WIDE;
+  const paper = isNarrow ? NARROW : WIDE;
+  // Air under the sentence, unless narrow paper is full.
+  const top = isNarrow && view.cause !== 'gone' ? 0 : 20;
+  const [width, height] = [paper.width, paper.height - top];
   const [type, small] = isNarrow ? [14, 12] : [22, 18];
   const setting = { view, show, say: texts[lang], type, small, isNarrow };
   const service = show.has('service') ? view.service : null;
@@ -59,11 +62,11 @@ function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
   const frame = !isAsking
     ? area(0, 0, width, height)
     : isNarrow
-      ? area(0, 0, width, view.silent.length > 0 ? 140 : 200)
+      ? area(0, 0, width, view.silent.length > 0 || view.cause === 'gone' ? 140 : 200)
       : area(0, 0, 460, height);
   const [pad, head] = isNarrow ? [8, 32] : [28, 64];
   const inside = area(pad, head, frame.width - 2 * pad, frame.height - head - pad / 2);
-  const strip = isNarrow ? 38 : 16;
+  const strip = isNarrow ? 38 : 12;
   return [
     ...folder(setting, frame, inside, isAsking),
     ...(isAsking ? within('apis', questions(setting, frame)) : []),
@@ -77,7 +80,7 @@ function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
     ...(service || view.cause === 'active'
       ? belongings(setting, inside, service === null)
       : within('account', remains(setting, inside, isAsking))),
-  ];
+  ].map((mark) => ({ ...mark, y: mark.y + top }));
 }
 
 function ageOf({ view: { now, deletedAt }, say }: Setting): string {
@@ -124,7 +127,7 @@ function belongings(
   isAlone: boolean,
 ): Mark[] {
   const held = view.held.find(({ finalizers }) => finalizers.length > 0);
-  const corner = isNarrow ? area(inside.x, inside.y + 6, 166, 26) : area(inside.x, 362, 299, 42);
+  const corner = isNarrow ? area(inside.x, inside.y + 6, 166, 26) : area(inside.x, 338, 299, 42);
   const [width, height] = isNarrow ? [300, 140] : [540, 220];
   const account = isAlone
     ? sheet(
@@ -273,7 +276,7 @@ function questions({ view, show, say, type, small, isNarrow }: Setting, frame: A
   );
   const { service } = silent;
   if (service === null) return marks;
-  const stem = area(at.x + at.width / 2, at.y + at.height, 0, isNarrow ? 10 : 34);
+  const stem = area(at.x + at.width / 2, at.y + at.height, 0, isNarrow ? 10 : 22);
   const title = `${say.service} ${service.name}`;
   const state = service.total === 0 ? say.none : say.share(service.ready, service.total);
   return marks.concat(
@@ -282,7 +285,7 @@ function questions({ view, show, say, type, small, isNarrow }: Setting, frame: A
       sheet(
         service.id,
         'leaf',
-        { ...at, y: stem.y + stem.height, height: isNarrow ? 26 : 86 },
+        { ...at, y: stem.y + stem.height, height: isNarrow ? 26 : 78 },
         say.verdict(service),
         isNarrow
           ? [[title, small + 1, '', state, 'no']]

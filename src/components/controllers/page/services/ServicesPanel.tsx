@@ -79,6 +79,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
             caption={say.caption}
             marks={{ width, height, marks }}
             draw={drawMarks}
+            scale={1}
             onSelect={pick}
           />
           <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>

@@ -98,6 +98,8 @@ export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[]
   const places = Math.max(2, Math.floor(free / pitch));
   const misses = view.misses.slice(0, Math.max(1, places - Math.max(1, total)));
   const rows = view.rows.slice(0, places - misses.length);
+  // Beside pods that match, another label is no fault.
+  const amiss = total === 0 ? 'mono no' : 'mono strong';
   const used = Math.max(1, rows.length);
   const cell = (column: number, row: number) =>
     area(xOf(column), top + row * pitch, width, pitch - type / 2);
@@ -166,10 +168,10 @@ export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[]
         ({
           ...sheet(id, 'vacant', cell(1, used + i), say.miss(name, wanted, has), [
             [name, type, 'mono quiet'],
-            labelled(has || say.lacks(wanted), 'mono no', say.notChosen, width, small) ?? [
+            labelled(has || say.lacks(wanted), amiss, say.notChosen, width, small) ?? [
               has || say.lacks(wanted),
               small,
-              'mono no',
+              amiss,
             ],
           ]),
           key: `miss ${id}`,

@@ -1,0 +1,48 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: services
+  title: { en: Why no endpoints?, ko: 왜 엔드포인트가 없을까 }
+  summary:
+    en: One Service that works, and three that each lack something else.
+    ko: 잘 도는 서비스 하나와, 저마다 다른 것이 모자란 서비스 셋이에요.
+  topic: controllers
+until: 90s
+rate: 2
+poster: 32s
+panels: [services]
+cluster:
+  etcd: { members: 1 }
+  nodes: 2
+  cloud: { quota: { loadBalancers: 1 } }
+objects:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
+    spec:
+      replicas: 3
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          containers:
+            - name: shop
+              image: "nginx:1.27"
+              ports: [{ name: http, containerPort: 80 }]
+              readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 4, periodSeconds: 2 }
+              lifecycle: { preStop: { sleep: { seconds: 8 } } }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: shop }
+    spec: { type: LoadBalancer, selector: { app: shop }, ports: [{ port: 80 }] }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: typo }
+    spec: { selector: { app: shops }, ports: [{ port: 80 }] }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: wrong-port }
+    spec: { selector: { app: shop }, ports: [{ port: 80, targetPort: web }] }
+timeline:
+  - { at: 25s, do: expose, object: deployment/shop, type: LoadBalancer, service: shop-2 }
+  - { at: 30s, do: delete, object: pod, selector: app=shop, first: 1 }
