@@ -181,7 +181,7 @@ closing:
     en: "You have met three: ServiceAccount, Endpoint (today EndpointSlice) and Namespace."
     ko: "그중 셋을 만났어요: ServiceAccount, Endpoint(지금은 EndpointSlice), Namespace."
   challenge:
-    en: Again without the dead API, but with a finalizer (“wait for me”) on a ConfigMap. What does the condition say?
+    en: No dead API, but a finalizer (“wait for me”) on a ConfigMap. What is the condition?
     ko: 이번에는 죽은 API 없이, ConfigMap에 파이널라이저(“기다려 줘”)를 달아 보세요. 컨디션은 뭐라고 할까요?
   because:
     en: It names the finalizer. Every API answers now, but one says “1 left”, so team stays.

@@ -140,6 +140,18 @@ test.each(SEEDS)('quiet-controllers shows the silent API only after the guess, s
   expect(gone).toMatch(/APIs nothing left gone$/);
 });
 
+test('quiet-controllers lets the namespace go by the time that its second button says so', () => {
+  const scenario = lesson('quiet-controllers');
+  let now = 0;
+  const done = (scenario.closing?.deeds ?? []).flatMap(({ at: given, after = 0, actions }) => {
+    const at = given ?? now;
+    now = at + after;
+    return actions.map((action) => ({ at, action }));
+  });
+  const history = new Runs(scenario, 42, partsFor(scenario.cluster)).open(done);
+  expect(pictureAt(history, now)).toMatch(/nothing left gone$/);
+});
+
 test('work-queue has one row for each deleted pod, and no old result beside them', () => {
   const after = taskOf('work-queue');
   expect(after(0.8).match(/a pod deleted/g)).toHaveLength(2);

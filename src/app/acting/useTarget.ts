@@ -41,6 +41,7 @@ export function useTarget(): {
 const SUBJECTS: Readonly<Record<string, string>> = {
   scheduler: 'scheduler',
   placement: 'scheduler',
+  namespace: 'controllers',
   pipeline: 'apiserver',
   gate: 'apiserver',
   workload: 'workload',

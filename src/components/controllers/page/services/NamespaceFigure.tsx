@@ -208,7 +208,20 @@ function remains(setting: Setting, inside: Area, isAsking: boolean): Mark[] {
     [say.since, type, 'middle quiet'],
   ];
   if (rest.height >= heightOf(clock))
-    marks.push(sheet('clock', 'plain', rest, isAsking ? say.stay(view) : say.terminating, clock));
+    marks.push(
+      sheet(
+        'clock',
+        'plain',
+        area(
+          rest.x + rest.width / 2 - 120,
+          y + (rest.height - heightOf(clock)) / 2,
+          240,
+          heightOf(clock),
+        ),
+        isAsking ? say.stay(view) : say.terminating,
+        clock,
+      ),
+    );
   return marks;
 }
 

@@ -113,7 +113,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
             <Delete
               object={`service/${service.name}`}
               namespace={service.namespace}
-              words={say.remove}
+              words={say.remove(service.name)}
             />
           )}
         </footer>

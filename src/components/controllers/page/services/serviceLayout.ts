@@ -103,6 +103,7 @@ export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[]
   const used = Math.max(1, rows.length);
   const cell = (column: number, row: number) =>
     area(xOf(column), top + row * pitch, width, pitch - type / 2);
+  const listEnd = top + used * pitch - type / 2;
   const bottom = top + (used + misses.length) * pitch;
   const beside = (column: number, lines: readonly Line[]) =>
     area(
@@ -197,6 +198,9 @@ export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[]
           ? [tie(`feeds ${row.id}`, cell(2, i), outside, 'kept')]
           : []),
       ]),
+      ...(isNarrow && balancer?.address && view.ready > 0
+        ? [line('feeds', area(xOf(2) + width - 12, listEnd, 0, outside.y - listEnd), 'kept')]
+        : []),
       ...(foot.length > 0
         ? [sheet('keeper', 'plain', { ...cell(2, used), height: heightOf(foot) }, say.list, foot)]
         : []),
@@ -263,7 +267,9 @@ function balancerLines(
   const named = hosts.length > 3 ? [...hosts.slice(0, 2), '…'] : hosts;
   const text =
     warning.split(': ').at(-1) ||
-    (state === 'there' ? `${say.hosts(hosts.length)} ${named.join(', ')}` : say.balancing[state]);
+    (state === 'there'
+      ? [say.hosts(hosts.length), named.join(', ')].filter(Boolean).join(': ')
+      : say.balancing[state]);
   const lines = wrapped(text, small, width - 2 * type);
   const most = isNarrow ? 3 : 7;
   return [
@@ -314,15 +320,19 @@ function endpointMark(
     : ready
       ? say.ready
       : say.notReady;
-  const why = lags ? say.verdict(view) : say.entry[ready ? 'ready' : serving ? 'serving' : 'idle'];
+  const isPortless = view.cause === 'noPort';
+  const why =
+    lags || isPortless
+      ? say.verdict(view)
+      : say.entry[ready ? 'ready' : serving ? 'serving' : 'idle'];
   return sheet(
     key,
-    lags ? 'leaf denied' : ready ? 'barrier' : 'vacant',
+    lags || isPortless ? 'leaf denied' : ready ? 'barrier' : 'vacant',
     at,
     `${why} (ready: ${ready}, serving: ${serving}, terminating: ${terminating})`,
     [
       [address, type, 'mono strong'],
-      [state, small, '', lags ? say.stale : '', 'no'],
+      [state, small, '', lags ? say.stale : isPortless ? say.portless : '', 'no'],
     ],
   );
 }

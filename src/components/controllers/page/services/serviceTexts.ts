@@ -13,6 +13,7 @@ const en = {
   notReady: 'not ready',
   notChosen: 'not chosen',
   unlisted: 'not listed',
+  portless: 'port missing',
   stale: 'out of date',
   noPod: 'no pod matches',
   none: 'no endpoints',
@@ -63,7 +64,7 @@ const en = {
   target: 'What gets a Service',
   expose: 'Expose',
   exposeOutside: 'Expose as LoadBalancer',
-  remove: 'Delete Service',
+  remove: (name: string) => `Delete Service ${name}`,
 
   namespace: 'Namespace',
   gone: 'gone',
@@ -122,6 +123,7 @@ const ko: ServiceTexts = {
   notReady: '준비 안 됨',
   notChosen: '선택 안 됨',
   unlisted: '목록에 없음',
+  portless: '포트 없음',
   stale: '낡은 정보',
   noPod: '맞는 파드 없음',
   none: '엔드포인트 없음',
@@ -172,7 +174,7 @@ const ko: ServiceTexts = {
   target: '서비스를 만들 대상',
   expose: '서비스 만들기',
   exposeOutside: 'LoadBalancer로 만들기',
-  remove: '서비스 삭제',
+  remove: (name) => `서비스 ${name} 삭제`,
 
   namespace: '네임스페이스',
   gone: '사라짐',
