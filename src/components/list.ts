@@ -19,6 +19,7 @@ import type { JobsView } from './controllers/jobScenery';
 import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
 import { controllersSeen, storageSeen } from './controllers/observe';
+import type { NamespaceView } from './controllers/serviceViews';
 import type { ControllersView } from './controllers/types';
 import type { RevisionsView } from './etcd/browse';
 import { etcdNames } from './etcd/names';
@@ -320,6 +321,7 @@ export type ViewObject =
   | SchedulerView
   | PlacementView
   | ControllersView
+  | NamespaceView
   | JobsView
   | QueueView
   | ManagersView
