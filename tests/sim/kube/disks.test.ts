@@ -235,6 +235,19 @@ test("the pod hears of an attacher that is away, and of the cloud's outage", () 
   expect(running(cluster)).toEqual(['a']);
 });
 
+test('a pod that comes while its disk is being detached waits for the next attaching', () => {
+  const cluster = used('csi');
+  crash(cluster, 'attacher');
+  cluster.ask('DELETE', `${HERE}/pods/a`);
+  cluster.for(14);
+  user(cluster, 'b', on('node-a'));
+  cluster.for(14);
+  expect(running(cluster)).toEqual([]);
+  restart(cluster, 'attacher');
+  cluster.for(8);
+  expect(running(cluster)).toEqual(['b']);
+});
+
 const SEEDS = Array.from({ length: process.env.ORRERY_FULL ? 40 : 1 }, (_, i) => i + 1);
 
 test.each(SEEDS)(

@@ -310,7 +310,9 @@ function* attach(work: Work, node: string): Sync {
     if (holders.length > 0 && !isShared(volume)) refuse(work, node, holders);
     else yield* operate(work, node, 'attach');
   }
-  const isThere = placeOf(work, node).is === 'attached';
+  const { is, doing } = placeOf(work, node);
+  // A detaching that has begun goes to its end, even if a pod has come back.
+  const isThere = is === 'attached' && doing === null;
   const disk = volume.spec.gcePersistentDisk;
   const device = disk ? `/dev/disk/by-id/google-${disk.pdName}` : '';
   if (isThere !== isListed(known(job.caches, 'nodes', node), job.key))
