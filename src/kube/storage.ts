@@ -32,6 +32,7 @@ export interface PersistentVolume extends KubeObject {
       readonly required?: { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] };
     };
     readonly csi?: { readonly driver: string; readonly volumeHandle: string };
+    readonly gcePersistentDisk?: { readonly pdName: string };
     readonly hostPath?: { readonly path: string; readonly type?: string };
     readonly local?: { readonly path: string };
     readonly nfs?: { readonly server: string; readonly path: string };
@@ -82,6 +83,36 @@ export interface CSINode extends KubeObject {
           readonly allocatable?: { readonly count?: number };
         }[]
       | null;
+  };
+}
+/** What a driver asks of Kubernetes; without one its volumes are attached. */
+export interface CSIDriver extends KubeObject {
+  readonly kind: 'CSIDriver';
+  readonly spec: {
+    readonly attachRequired?: boolean;
+    readonly podInfoOnMount?: boolean;
+    readonly storageCapacity?: boolean;
+    readonly requiresRepublish?: boolean;
+    readonly fsGroupPolicy?: string;
+    readonly volumeLifecycleModes?: readonly string[];
+    readonly tokenRequests?: readonly {
+      readonly audience: string;
+      readonly expirationSeconds?: number;
+    }[];
+  };
+}
+/** The controller-manager's wish that a volume be on a node, and in its status the driver's answer. */
+export interface VolumeAttachment extends KubeObject {
+  readonly kind: 'VolumeAttachment';
+  readonly spec: {
+    readonly attacher: string;
+    readonly nodeName: string;
+    readonly source: { readonly persistentVolumeName?: string; readonly inlineVolumeSpec?: object };
+  };
+  readonly status?: {
+    readonly attached: boolean;
+    readonly attachError?: { readonly time?: string; readonly message?: string };
+    readonly detachError?: { readonly time?: string; readonly message?: string };
   };
 }
 
@@ -135,9 +166,17 @@ export function driverOf({ provisioner }: StorageClass): string {
   return MIGRATED.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ?? provisioner;
 }
 
+/** As a node's status names a volume (GetUniqueVolumeName); '' = it is no disk. */
+export function diskNameOf({ spec: { csi, gcePersistentDisk: disk } }: PersistentVolume): string {
+  if (csi) return `kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`;
+  return disk ? `kubernetes.io/gce-pd/${disk.pdName}` : '';
+}
+
 /** By these annotations scheduler, binder and provisioner talk to each other (component-helpers storage/volume). */
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
+export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
+export const ORDERED_FROM = 'volume.kubernetes.io/storage-provisioner';
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 
 export function annotated<O extends KubeObject>(object: O, more: Labels): O {

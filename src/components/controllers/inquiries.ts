@@ -5,6 +5,7 @@ import { workloadCourse } from './course';
 import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
+import { namespaceAt, servicesAt } from './serviceViews';
 import { controllerOf } from './sim/caches';
 import { vigilAt } from './vigil';
 import { runAt, whyShort, workloadTurns } from './workloads';
@@ -27,6 +28,8 @@ export const answers = {
     workloadCourse,
     workloadTurns,
     vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
+    services: servicesAt,
+    namespace: namespaceAt,
   },
   scenery(moment, { figure }) {
     const view = SCENERY[figure]?.(moment) ?? null;
@@ -40,6 +43,7 @@ const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
   owners: ownersAt,
   queue: queueAt,
   heartbeats: vigilAt,
+  namespace: (moment) => namespaceAt(moment, { id: '' }),
   managers: (moment) => managersAt(moment, ownersAt(moment)),
 };
 
