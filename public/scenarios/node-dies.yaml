@@ -211,7 +211,7 @@ closing:
     en: Nothing is evicted. When all nodes are silent, the controller suspects its own connection.
     ko: 아무것도 축출되지 않아요. 모든 노드가 조용하면 컨트롤러는 자기 연결을 의심해요.
   deeds:
-    - label: { en: Go back and switch all off, ko: 되돌아가서 모두 끄기 }
+    - label: { en: Switch all off, ko: 되돌아가서 모두 끄기 }
       at: 40s
       after: 380s
       rests: true

@@ -202,7 +202,9 @@ export interface KubeletState extends ProcessState {
   /** Only where the cluster has disks to attach. */
   readonly storage?: 'csi' | 'in-tree';
   /** The disks of its pods by their uids; after a start it finds them again in the pods' folders. */
-  readonly disks?: Readonly<Record<string, { readonly names: readonly string[]; readonly awaitedUntil: Micros | null }>>;
+  readonly disks?: Readonly<
+    Record<string, { readonly names: readonly string[]; readonly awaitedUntil: Micros | null }>
+  >;
   /** Pods whose status the API server does not know yet, in the order in which they changed. */
   readonly unsent: readonly string[];
   /** The pod whose status is on its way; '' = none. */

@@ -76,7 +76,7 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
   }
   return (
-    <div className="sheets live heartbeats" style={isPage ? undefined : size}>
+    <div className="sheets live heartbeats" style={isPage ? undefined : { height: size.height }}>
       <div>
         <Drawing
           className="sheets-drawing"

@@ -41,6 +41,9 @@ const SCALES = [
   [1_500, 300],
 ] as const;
 const WIDEST = [4_800, 600] as const;
+/** New marks come when the old ones have made room; a bar that shrinks takes its shorter name before that. */
+const LATE = [0.8, 1] as const;
+const HALFWAY = [0.5, 1] as const;
 
 export function stripLayout(
   view: VigilView,
@@ -55,7 +58,7 @@ export function stripLayout(
   const nodes = zones.flatMap((zone) => zone.nodes);
   const dues = [...nodes, ...nodes.flatMap(({ pods }) => pods)]
     .flatMap(({ course }): readonly Stretch[] => course)
-    .filter(({ state, to }) => show.has(state) && (to ?? Infinity) > now)
+    .filter(({ state }) => show.has(state))
     .map(({ from, allowed = 0 }) => from + allowed);
   const reach = Math.max(now, ...dues, show.has('clock') ? 60 : 0) - since;
   const [span, step] = SCALES.find(([seconds]) => reach <= seconds * 0.95) ?? WIDEST;
@@ -86,7 +89,11 @@ export function stripLayout(
     return draw(lane).map((one) => ({ ...one, layer: one.layer || layer }));
   });
   const axis = nodes.length > 0 ? axisOf(setting, span, step, top - 4) : [];
-  return { width, height: y, marks: [...axis, ...marks] };
+  return {
+    width,
+    height: y,
+    marks: [...axis, ...marks].map((one): Mark => ({ span: LATE, ...one })),
+  };
 }
 
 function area(x: number, y: number, width: number, height: number): Area {
@@ -237,7 +244,7 @@ function bar(setting: Setting, lane: Area, owner: string, stretch: Stretch, dres
     ];
   }
   const words = within(at.width);
-  const own = mark(key, `${look} cell`, at, why, words);
+  const own = { ...mark(key, `${look} cell`, at, why, words), span: isOpen ? LATE : HALFWAY };
   if (words.length > 0 || !isOpen) return [own];
   // It is too short for its name, and nothing follows it yet.
   const ahead = { ...at, x: at.x + at.width, width: width - at.x - at.width };

@@ -3,7 +3,7 @@ import type { Micros } from '../../../kernel/types';
 import { follow, unfollow } from '../../../kube/client/informer';
 import { claimsOf } from '../../../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../../../kube/types';
-import { awaitDisks, affinityError, releaseClaims, volumeFor } from './claimedVolumes';
+import { affinityError, awaitDisks, releaseClaims, volumeFor } from './claimedVolumes';
 import { type KubeletTurn, say } from './kubeletTurn';
 
 /**
@@ -171,7 +171,11 @@ export function mountVolumes(turn: KubeletTurn, pod: Pod): Micros | null {
       `Unable to attach or mount volumes: unmounted volumes=[${names}], unattached volumes=[], failed to process volumes=[${names}]: ${errors}`,
     ]);
   }
-  const awaited = awaitDisks(turn, pod, claimed.filter((one) => 'spec' in one));
+  const awaited = awaitDisks(
+    turn,
+    pod,
+    claimed.filter((one) => 'spec' in one),
+  );
   if (awaited !== null) return awaited;
   const failures = volumes.flatMap((volume) => {
     const error = ofVolume(volume)
