@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: services
-  title: { en: Why no endpoints?, ko: 왜 엔드포인트가 없을까 }
+  title: { en: Services, ko: 서비스 }
   summary:
     en: One Service that works, and three that each lack something else.
     ko: 잘 도는 서비스 하나와, 저마다 다른 것이 모자란 서비스 셋이에요.

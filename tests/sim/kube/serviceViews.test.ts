@@ -107,7 +107,7 @@ test('expose names ports and refuses as kubectl 1.34.3 did', () => {
   );
 });
 
-test.each([354, 700])('hundreds of pods stay within a drawing %i wide', (width) => {
+test.each([354, 700])('hundreds of pods and a refusal fit a drawing %i wide', (width) => {
   const few = service('default/shop-2', 41);
   const many = { ...few, total: 300, ready: 299, rows: Array(8).fill(few.rows).flat() };
   const marks = layoutService(many, area(0, 0, width, 440), {
@@ -120,4 +120,5 @@ test.each([354, 700])('hundreds of pods stay within a drawing %i wide', (width) 
   expect(marks.flatMap(({ words = [] }) => words.map(({ text }) => text))).toContain(
     '299 of 300 ready',
   );
+  expect(marks.at(-1)?.words?.[2]?.text).toMatch(/^quota exceeded/);
 });

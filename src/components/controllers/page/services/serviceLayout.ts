@@ -266,7 +266,7 @@ function balancerLines(
   const { address, hosts, state, warning } = balancer;
   const named = hosts.length > 3 ? [...hosts.slice(0, 2), '…'] : hosts;
   const text =
-    warning.split(': ').at(-1) ||
+    warning.replace(/.*load balancer: /, '') ||
     (state === 'there'
       ? [say.hosts(hosts.length), named.join(', ')].filter(Boolean).join(': ')
       : say.balancing[state]);
