@@ -20,6 +20,7 @@ import {
 } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
+import { heartbeats, heartbeatsPanel } from './kubelet/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
@@ -43,6 +44,7 @@ export const PANELS = [
   picture,
   pipeline,
   lanes,
+  heartbeatsPanel,
   queuePicture,
   managersPicture,
   stations,
@@ -63,6 +65,7 @@ export const FIGURES = [
   rollout,
   queue,
   managers,
+  heartbeats,
   namespace,
   placement,
   owners,
@@ -106,6 +109,8 @@ export const CARDS: Readonly<
   persistentvolume: object,
   storageclass: object,
   csinode: object,
+  csidriver: object,
+  volumeattachment: object,
   poddisruptionbudget: object,
   priorityclass: object,
   statefulset: object,

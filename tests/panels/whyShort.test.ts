@@ -10,6 +10,7 @@ import { whyShort } from '../../src/components/controllers/workloads';
 import { readDocument } from '../../src/scenario/read';
 import { Objects } from '../../src/store/shownObjects';
 import { told } from '../scenario/shipped';
+import { web } from '../support/kubeCluster';
 
 const EXAMPLE = parse(readFileSync('public/examples/workloads.yaml', 'utf8'));
 
@@ -471,4 +472,41 @@ describe('further causes', () => {
       expect(slow.course('deployment/anew', 60).groups.map(({ count }) => count)).toEqual([1, 2]);
     });
   });
+});
+
+test('a pod waits for its disk: to be made, to be attached, to leave another node', () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const { check } = run({
+    cluster: {
+      nodes: 2,
+      etcd: { members: 1 },
+      cloud: {},
+      storage: { driver: 'csi', volumeBindingMode: 'Immediate' },
+    },
+    objects: [
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'c' }, spec },
+      web(1, 'nginx:1', {
+        containers: [
+          { name: 'c', image: 'nginx:1', volumeMounts: [{ name: 'd', mountPath: '/d' }] },
+        ],
+        volumes: [{ name: 'd', persistentVolumeClaim: { claimName: 'c' } }],
+      }),
+    ],
+    timeline: [
+      { at: '1s', do: 'crash', target: 'provisioner' },
+      { at: '7s', do: 'restart', target: 'provisioner' },
+      { at: '15s', do: 'scale', object: 'deployment/web', replicas: 2 },
+    ],
+    expect: [],
+    until: '17s',
+  });
+  check(
+    'deployment/web',
+    8,
+    'claimUnbound',
+    'ReplicaSet Pod PersistentVolumeClaim',
+    'is provisioning',
+  );
+  check('deployment/web', 10.5, 'attaching', 'ReplicaSet Pod VolumeAttachment', 'attached: false');
+  check('deployment/web', 16, 'diskHeld', 'ReplicaSet Pod Node', 'Multi-Attach error');
 });

@@ -7,6 +7,7 @@ import * as queue from '../../src/components/controllers/page/lanes/QueueFigure'
 import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as namespace from '../../src/components/controllers/page/services/NamespaceFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
+import * as heartbeats from '../../src/components/kubelet/page/HeartbeatsFigure';
 import { fetchAnswers } from '../../src/components/list';
 import { pastFlight } from '../../src/components/observe';
 import type { History } from '../../src/player/history';
@@ -31,7 +32,7 @@ function pictureAt(
   step = history.stepAt(at + 1),
 ): string {
   const { sheets } =
-    [namespace, owners, copies, queue, managers, jobs].find(
+    [heartbeats, namespace, owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
@@ -122,6 +123,25 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(options).toContain('--leader-elect-lease-duration=15s');
 });
 
+test.each(SEEDS)(
+  'node-dies shows neither wait before the guess, nor db-0’s fate, seed %i',
+  (seed) => {
+    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = picturesOf(
+      'node-dies',
+      seed,
+    );
+    expect(asked).toMatch(
+      /1 min 30 s node-1 silent for \d+ s node-2 web\S+ counts as ready node-3$/,
+    );
+    expect(noticed).toMatch(/50 s NotReady/);
+    expect(tainted).toMatch(/unreachable:NoExecute .* 300 s node-3$/);
+    expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
+    expect(again).toMatch(/db-0 .* 300 s Terminating a new pod\? node-3$/);
+    expect(stuck).toMatch(/the name is taken node-3$/);
+    expect(freed).toMatch(/deleted .* over new pod on node-[13] db-0/);
+  },
+);
+
 test.each(SEEDS)('quiet-controllers shows the silent API only after the guess, seed %i', (seed) => {
   const [made, picked, listed, ready, asked, silent, behind, said, gone] = picturesOf(
     'quiet-controllers',
@@ -182,6 +202,7 @@ test.each([
   ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
   ['work-queue', /2 missing API server Wait .* 9 wanted 7 there/],
   ['one-binary', /Copy 1 works .* Copy 2 cut off .* ✕/],
+  ['node-dies', /^(?!.*Terminating).* FullDisruption .* Nothing is evicted.* silent for 6 min/],
   ['quiet-controllers', /Services 1 left .* example.com\/backup in 1 resource instances$/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],

@@ -44,6 +44,7 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   namespace: 'controllers',
   pipeline: 'apiserver',
   gate: 'apiserver',
+  heartbeats: 'kubelet',
   workload: 'workload',
   jobs: 'workload',
 };

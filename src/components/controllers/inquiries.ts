@@ -7,6 +7,7 @@ import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
 import { namespaceAt, servicesAt } from './serviceViews';
 import { controllerOf } from './sim/caches';
+import { vigilAt } from './vigil';
 import { runAt, whyShort, workloadTurns } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
@@ -26,6 +27,7 @@ export const answers = {
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
     workloadTurns,
+    vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
     services: servicesAt,
     namespace: namespaceAt,
   },
@@ -40,6 +42,7 @@ const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
   jobs: jobsAt,
   owners: ownersAt,
   queue: queueAt,
+  heartbeats: vigilAt,
   namespace: (moment) => namespaceAt(moment, { id: '' }),
   managers: (moment) => managersAt(moment, ownersAt(moment)),
 };
