@@ -161,7 +161,7 @@ lesson:
       - en: No answer is not “nothing left”.
         ko: 무응답은 “없다”가 아니에요.
       - en: So `team` waits, and its condition says for whom.
-        ko: 그래서 누구를 기다리는지 컨디션에 적고 기다려요.
+        ko: "`team`은 누구를 기다리는지 컨디션으로 알려요."
         when: 61500ms
     noteRef: C3
   - stop: { moment: gone }

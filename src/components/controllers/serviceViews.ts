@@ -354,7 +354,7 @@ export function namespaceAt(moment: Moment, { id }: { readonly id: string }): Na
       name: one.metadata.name,
       finalizers: one.metadata.finalizers ?? [],
     })),
-    apis: [...left].map(([group, count]) => ({ group, left: count })),
+    apis: [...left].map(([group, count]) => ({ group: group || 'core', left: count })),
     silent,
     conditions: (object?.status?.conditions ?? [])
       .filter(({ status }) => status === 'True')

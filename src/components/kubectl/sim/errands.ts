@@ -2,7 +2,7 @@ import { canonicalJson } from '../../../kernel/json';
 import type { Micros } from '../../../kernel/types';
 import { pathOf } from '../../../kube/api';
 import type { Ask } from '../../../kube/client/apiClient';
-import type { Deployment, KubeList, KubeObject, Node, Pod } from '../../../kube/types';
+import type { KubeList, KubeObject, Node } from '../../../kube/types';
 import { KINDS, VERSIONS } from '../../apiserver/kinds';
 import { kind as described, type Kind } from '../../apiserver/kinds/kind';
 import { annotationOf, LAST_APPLIED } from '../../apiserver/sim/fields/managers';
@@ -39,7 +39,7 @@ export interface Terminal {
 
 /** A command's errands go one after the other, whether or not those before have failed; null = there is none left. */
 export function errandOf(
-  order: Exclude<Order, { verb: 'setImage' | 'rollBack' }>,
+  order: Exclude<Order, { verb: 'setImage' | 'rollBack' | 'expose' }>,
   position: number,
   terminal: Terminal,
 ): Errand | null {
@@ -58,8 +58,6 @@ export function errandOf(
       return withFile(terminal, order);
     case 'scale':
       return scale(terminal, order);
-    case 'expose':
-      return expose(terminal, order);
     case 'label':
     case 'taint':
       return mark(terminal, order);
@@ -541,72 +539,6 @@ function* scale(terminal: Terminal, { object, replicas }: Scaling): Errand {
     });
     if (hasGoneWell(terminal, done)) terminal.print(`${nameOf(kind, name)} scaled`);
   }
-}
-
-/** pkg/cmd/expose; pkg/polymorphichelpers, mapBasedSelectorForObject. */
-function* expose(terminal: Terminal, order: Extract<Order, { verb: 'expose' }>): Errand {
-  const found = yield* chosen(terminal, order.object);
-  if (found === null) return;
-  const { kind, namespace } = found;
-  const path = pathOf(kind, { namespace, name: order.object.name });
-  const seen = yield* ask({ method: 'GET', path });
-  if (!hasGoneWell(terminal, seen)) return;
-  // Beside these the verb takes only a ReplicaSet, which is built like a Deployment.
-  const live = seen.body as Pod | Deployment;
-  const { labels } = live.metadata;
-  const isPod = live.kind === 'Pod';
-  const { matchLabels: selector, matchExpressions = [] } = isPod
-    ? { matchLabels: labels }
-    : live.spec.selector;
-  const lacking = (why: string) =>
-    terminal.fail(
-      ownWords(`couldn't retrieve selectors via --selector flag or introspection: ${why}`),
-    );
-  if (Object.keys(selector ?? {}).length === 0)
-    return lacking(
-      isPod
-        ? 'the pod has no labels and cannot be exposed'
-        : `invalid ${kind.singular}: no selectors, therefore cannot be exposed`,
-    );
-  const terms = matchExpressions.map(
-    ({ key, operator, values = [] }) =>
-      `{Key:${key} Operator:${operator} Values:[${values.join(' ')}]}`,
-  );
-  if (terms.length > 0)
-    return lacking(
-      `couldn't convert expressions - "[${terms.join(' ')}]" to map-based selector format`,
-    );
-  const ports = exposedPorts(isPod ? live.spec : live.spec.template.spec, order.port);
-  if (ports.length === 0)
-    return terminal.fail(ownWords("couldn't find port via --port flag or introspection"));
-  const { type, service: name = live.metadata.name.slice(0, 63) } = order;
-  const done = yield* ask({
-    method: 'POST',
-    path: `/api/v1/namespaces/${namespace}/services?fieldManager=kubectl-expose`,
-    body: {
-      apiVersion: 'v1',
-      kind: 'Service',
-      metadata: { ...(labels && { labels }), name },
-      spec: { ports, selector, ...(type && { type }) },
-    },
-  });
-  if (hasGoneWell(terminal, done)) terminal.print(`service/${name} exposed`);
-}
-
-/** Each with every protocol that a container names for it; only several need names. */
-function exposedPorts({ containers }: Pod['spec'], given: number | undefined) {
-  const open = containers.flatMap(({ ports = [] }) => ports);
-  const numbers = given ? [given] : [...new Set(open.map((one) => one.containerPort))];
-  return numbers.flatMap((port, i) => {
-    const own = open.filter((one) => one.containerPort === port);
-    return (own.length > 0 ? own : [{ protocol: 'TCP' }]).map(({ protocol = 'TCP' }) => ({
-      ...(numbers.length > 1 && { name: `port-${i + 1}` }),
-      ...(own.length > 1 && { name: `port-${i + 1}-${protocol.toLowerCase()}` }),
-      port,
-      protocol,
-      targetPort: port,
-    }));
-  });
 }
 
 type Cordoning = Extract<Order, { verb: 'cordon' | 'uncordon' }>;

@@ -213,7 +213,7 @@ function keep(turn: KubectlTurn, command: Running): void {
 }
 
 function errandAt(order: Order, position: number, terminal: Terminal) {
-  if (order.verb !== 'setImage' && order.verb !== 'rollBack')
+  if (order.verb !== 'setImage' && order.verb !== 'rollBack' && order.verb !== 'expose')
     return errandOf(order, position, terminal);
   return position === 0 ? rollOut(terminal, order) : null;
 }

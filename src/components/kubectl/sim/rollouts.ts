@@ -6,6 +6,7 @@ import type {
   Deployment,
   KubeList,
   KubeObject,
+  Pod,
   ReplicaSet,
 } from '../../../kube/types';
 import { selectorText } from '../../apiserver/kinds/columns';
@@ -17,10 +18,11 @@ import { ask, chosen, type Errand, hasGoneWell, nameOf, STRATEGIC, type Terminal
 
 /**
  * A rollout is begun and undone in the same way, by writing a template: no server knows "undo" (kubectl
- * pkg/cmd/set/set_image.go, pkg/polymorphichelpers/rollback.go).
+ * pkg/cmd/set/set_image.go, pkg/polymorphichelpers/rollback.go). `expose` reads the same template, to make a Service.
  */
 
 type Setting = Extract<Order, { verb: 'setImage' }>;
+type Exposing = Extract<Order, { verb: 'expose' }>;
 type Undoing = Extract<Order, { verb: 'rollBack' }>;
 
 interface Found {
@@ -31,7 +33,7 @@ interface Found {
   readonly title: string;
 }
 
-export function* rollOut(terminal: Terminal, order: Setting | Undoing): Errand {
+export function* rollOut(terminal: Terminal, order: Setting | Undoing | Exposing): Errand {
   const place = yield* chosen(terminal, order.object);
   if (place === null) return;
   const { name } = order.object;
@@ -39,6 +41,7 @@ export function* rollOut(terminal: Terminal, order: Setting | Undoing): Errand {
   const seen = yield* ask({ method: 'GET', path });
   if (!hasGoneWell(terminal, seen)) return;
   // The verbs take no other kinds.
+  if (order.verb === 'expose') return yield* expose(terminal, seen.body as Pod | Deployment, order);
   const found = { live: seen.body as Deployment, path, title: nameOf(place.kind, name) };
   yield* order.verb === 'setImage'
     ? setImage(terminal, found, order)
@@ -158,4 +161,62 @@ function inSet(live: Deployment, set: ReplicaSet): Revision {
       ],
     },
   };
+}
+
+/** pkg/cmd/expose; pkg/polymorphichelpers, mapBasedSelectorForObject. A ReplicaSet is built like a Deployment. */
+function* expose(terminal: Terminal, live: Pod | Deployment, order: Exposing): Errand {
+  const { labels, namespace } = live.metadata;
+  const isPod = live.kind === 'Pod';
+  const { matchLabels: selector, matchExpressions = [] } = isPod
+    ? { matchLabels: labels }
+    : live.spec.selector;
+  const lacking = (why: string) =>
+    terminal.fail(
+      ownWords(`couldn't retrieve selectors via --selector flag or introspection: ${why}`),
+    );
+  if (Object.keys(selector ?? {}).length === 0)
+    return lacking(
+      isPod
+        ? 'the pod has no labels and cannot be exposed'
+        : `invalid ${live.kind.toLowerCase()}: no selectors, therefore cannot be exposed`,
+    );
+  const terms = matchExpressions.map(
+    ({ key, operator, values = [] }) =>
+      `{Key:${key} Operator:${operator} Values:[${values.join(' ')}]}`,
+  );
+  if (terms.length > 0)
+    return lacking(
+      `couldn't convert expressions - "[${terms.join(' ')}]" to map-based selector format`,
+    );
+  const ports = exposedPorts(isPod ? live.spec : live.spec.template.spec, order.port);
+  if (ports.length === 0)
+    return terminal.fail(ownWords("couldn't find port via --port flag or introspection"));
+  const { type, service: name = live.metadata.name.slice(0, 63) } = order;
+  const done = yield* ask({
+    method: 'POST',
+    path: `/api/v1/namespaces/${namespace}/services?fieldManager=kubectl-expose`,
+    body: {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { ...(labels && { labels }), name },
+      spec: { ports, selector, ...(type && { type }) },
+    },
+  });
+  if (hasGoneWell(terminal, done)) terminal.print(`service/${name} exposed`);
+}
+
+/** Each with every protocol that a container names for it; only several need names. */
+function exposedPorts({ containers }: Pod['spec'], given: number | undefined) {
+  const open = containers.flatMap(({ ports = [] }) => ports);
+  const numbers = given ? [given] : [...new Set(open.map((one) => one.containerPort))];
+  return numbers.flatMap((port, i) => {
+    const own = open.filter((one) => one.containerPort === port);
+    return (own.length > 0 ? own : [{ protocol: 'TCP' }]).map(({ protocol = 'TCP' }) => ({
+      ...(numbers.length > 1 && { name: `port-${i + 1}` }),
+      ...(own.length > 1 && { name: `port-${i + 1}-${protocol.toLowerCase()}` }),
+      port,
+      protocol,
+      targetPort: port,
+    }));
+  });
 }

@@ -231,7 +231,7 @@ function questions({ view, show, say, type, small, isNarrow }: Setting, frame: A
   const others = view.apis.filter(({ group }) => !(group in say.holds));
   const answers = [
     ...known.map(([group, holds]) => ({
-      title: `${group || 'core'}: ${holds}`,
+      title: `${group}: ${holds}`,
       apis: view.apis.filter((one) => one.group === group),
     })),
     { title: say.others(others.length), apis: others },
@@ -267,7 +267,7 @@ function questions({ view, show, say, type, small, isNarrow }: Setting, frame: A
     ),
     ...answers.flatMap(({ title, apis }, i) => {
       const left = apis.reduce((sum, one) => sum + one.left, 0);
-      const why = say.answered(apis.map(({ group }) => group || 'core').join(', '), left);
+      const why = say.answered(apis.map(({ group }) => group).join(', '), left);
       return asked(
         i,
         sheet(`api ${i}`, left > 0 ? 'leaf denied' : 'leaf', row(i), why, [

@@ -80,7 +80,7 @@ const en = {
   asks: '“What is left?”',
   asking:
     'It deletes what each API lists, and asks again. Failures double its pause, up to a minute.',
-  holds: { '': 'pods, Services', apps: 'Deployments', batch: 'Jobs' },
+  holds: { core: 'pods, Services', apps: 'Deployments', batch: 'Jobs' },
   others: (count: number) => `${count} more APIs`,
   answer: (count: number): string => (count === 0 ? 'nothing left' : `${count} left`),
   answered: (groups: string, count: number) => `${groups}: ${count} objects of this namespace.`,
@@ -188,7 +188,7 @@ const ko: ServiceTexts = {
   controller: '네임스페이스 컨트롤러',
   asks: '“남은 것은?”',
   asking: 'API마다 남은 것을 지우고 다시 물어요. 실패하면 간격이 두 배씩, 1분까지 늘어요.',
-  holds: { '': '파드, 서비스', apps: '디플로이먼트', batch: '잡' },
+  holds: { core: '파드, 서비스', apps: '디플로이먼트', batch: '잡' },
   others: (count) => `그 밖의 API ${count}개`,
   answer: (count) => (count === 0 ? '남은 것 없음' : `${count}개 남음`),
   answered: (groups, count) => `${groups}: 이 네임스페이스의 오브젝트가 ${count}개예요.`,
