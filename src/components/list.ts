@@ -14,6 +14,7 @@ import { cloudSeen } from './cloud/observe';
 import type { CloudManagerView, ProviderView } from './cloud/types';
 import { cloudVerbs } from './cloud/verbs';
 import type { Answers, Found, Moment, Names, Parts, Seen, SimPart } from './contract';
+import type { DisksView } from './controllers/diskScenery';
 import type { OwnersView } from './controllers/inquiries';
 import type { JobsView } from './controllers/jobScenery';
 import type { ManagersView, QueueView } from './controllers/laneViews';
@@ -310,6 +311,7 @@ export type ViewObject =
   | GateView
   | SchedulerView
   | PlacementView
+  | DisksView
   | ControllersView
   | JobsView
   | QueueView

@@ -2,6 +2,8 @@ import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import {
+  disks,
+  disksPanel,
   jobs,
   jobsPicture,
   lanes,
@@ -37,6 +39,7 @@ export const PANELS = [
   board,
   picture,
   pipeline,
+  disksPanel,
   lanes,
   queuePicture,
   managersPicture,
@@ -59,6 +62,7 @@ export const FIGURES = [
   queue,
   managers,
   placement,
+  disks,
   owners,
   jobs,
   copies,

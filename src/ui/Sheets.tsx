@@ -146,7 +146,7 @@ export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
 }
 
 /** While the lesson's sentence stands beside its picture, the picture has what that names. */
-function toldLayers({ run, place, instant, branches }: State, name: string) {
+export function toldLayers({ run, place, instant, branches }: State, name: string) {
   if (run === null || place.page !== 'stage' || branches.current !== 'A') return undefined;
   const { lesson, figure } = run.input.scenario;
   if (figure !== name || (place.cameFrom ?? lesson.length) === lesson.length) return undefined;

@@ -162,6 +162,12 @@ export const TERMS: readonly Term[] = [
     topic: 'controllers',
   },
   {
+    name: { en: 'volume', ko: '볼륨' },
+    does: { en: 'stands for one real disk.', ko: '실제 디스크 하나를 나타내요.' },
+    lesson: 'stateful',
+    topic: 'controllers',
+  },
+  {
     name: { en: 'owner', ko: '소유자' },
     does: { en: 'makes other objects and looks after them.', ko: '다른 오브젝트를 만들고 돌봐요.' },
     lesson: 'zero-of-three',

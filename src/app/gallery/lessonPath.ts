@@ -52,7 +52,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Small loops compare what is with what should be.',
       ko: '작은 루프들이 실제 상태와 원하는 상태를 비교해요.',
     },
-    lessons: ['work-queue', 'jobs'],
+    lessons: ['work-queue', 'jobs', 'stateful'],
   },
   {
     name: { en: 'When machines die', ko: '머신이 죽으면' },

@@ -2,6 +2,7 @@ import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
 import { workloadCourse } from './course';
+import { disksAt } from './diskScenery';
 import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
@@ -36,6 +37,7 @@ export const answers = {
 const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
   jobs: jobsAt,
   owners: ownersAt,
+  disks: disksAt,
   queue: queueAt,
   managers: (moment) => managersAt(moment, ownersAt(moment)),
 };

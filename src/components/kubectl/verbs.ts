@@ -167,7 +167,7 @@ const remove = verb('delete', {
     ko: (action) => `${told(action)} 삭제`,
   },
   offers: (scene) =>
-    objectsIn(scene)
+    [...objectsIn(scene), ...scene.entities.filter(isStorage).map(nameable)]
       .filter(({ view }) => view.kind !== 'pod' || !view.isEnding)
       .map((one) =>
         offer(one, {
@@ -473,6 +473,8 @@ interface Nameable<V extends ObjectView = ObjectView> {
 /** Nodes, pods, and whatever makes pods. */
 const isObject = (one: Entity): one is ObjectView => one.kind === 'node' || 'owner' in one;
 
+const isStorage = (one: Entity): one is ListedView => one.id.startsWith('persistentvolume');
+
 function objectsIn({ entities }: Scene): Nameable[] {
   return entities.filter(isObject).map(nameable);
 }
@@ -486,7 +488,7 @@ function nodesIn({ entities }: Scene, isCordoned: boolean): Nameable<NodeView>[]
 
 export function nameable<V extends ObjectView>(view: V): Nameable<V> {
   const object = `${view.id.slice(0, view.id.indexOf('/'))}/${view.name}`;
-  const namespace = 'namespace' in view ? view.namespace : 'default';
+  const namespace = ('namespace' in view && view.namespace) || 'default';
   const words = namespace === 'default' ? object : `${object} -n ${namespace}`;
   return { view, object, words, place: { namespace } };
 }

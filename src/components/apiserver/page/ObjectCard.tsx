@@ -17,6 +17,9 @@ import type { PodView, WorkloadView } from '../objects';
 import { type ObjectTexts, texts } from './objectTexts';
 
 const WhyShort = part(() => import('../../controllers/page/WhyShort'));
+const WhyDisk = part(async () => ({
+  default: (await import('../../controllers/page/disks/DisksPanel')).WhyDisk,
+}));
 
 /** What stands in a column and says nothing. */
 const NOTHING = ['', '<none>', '<unset>', 'N/A'];
@@ -54,6 +57,7 @@ export default function ObjectCard({ id }: { id: string }) {
         sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
       />
       {WORKLOAD.test(id) && <WhyShort id={id} />}
+      {hasDisk(object) && <WhyDisk id={id} />}
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
@@ -92,6 +96,12 @@ export default function ObjectCard({ id }: { id: string }) {
 
 function isPod(object: KubeObject | null): object is Pod {
   return object?.kind === 'Pod' && object.apiVersion === 'v1';
+}
+
+function hasDisk(object: KubeObject | null): boolean {
+  return isPod(object)
+    ? claimsOf(object).length > 0
+    : /^(Persistent)?Volume/.test(object?.kind ?? '');
 }
 
 /** Each of them is there only where it has something to tell. */

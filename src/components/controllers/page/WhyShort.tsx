@@ -2,9 +2,12 @@ import './course.css';
 import { select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
 import { EntityLink } from '../../../ui/card';
+import { part } from '../../../ui/later';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { sentenceOf, texts } from './courseTexts';
+
+const AddVolume = part(async () => ({ default: (await import('./disks/DisksPanel')).AddVolume }));
 
 /** "Why 0/3?" on a workload's card: one sentence, then each object on the way in its own words. */
 export default function WhyShort({ id }: { readonly id: string }) {
@@ -21,6 +24,7 @@ export default function WhyShort({ id }: { readonly id: string }) {
     <section className="why-short" data-why={why.cause}>
       <h3>{say.why(why)}</h3>
       <p className="verdict">{sentenceOf(why, say)}</p>
+      {why.cause === 'claimUnbound' && <AddVolume id={why.links.at(-1)?.id ?? ''} />}
       <ol>
         {why.links.map(({ id: to, type, name, gist, lines, since }) => (
           <li key={to}>

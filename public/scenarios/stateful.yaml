@@ -1,0 +1,203 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: stateful
+  title: { en: Order and identity, ko: 순서와 이름 }
+  summary: &takeaway
+    en: A StatefulSet’s pods have a name and a disk each. Both outlive the pod.
+    ko: 스테이트풀셋의 파드에는 저마다 이름과 디스크가 있어요. 둘 다 파드보다 오래가요.
+  question:
+    en: The database’s pod is gone. And its data?
+    ko: 파드가 사라지면 데이터는 어떻게 될까요?
+  topic: controllers
+  level: 2
+  minutes: 4
+seed: 42
+until: 150s
+rate: 3
+cluster:
+  etcd: { members: 1 }
+  nodes:
+    - { name: node-a, images: ["db:1"] }
+    - { name: node-b, images: ["db:1"] }
+    - { name: node-c, images: ["db:1"] }
+timeline:
+  - at: 8s
+    do: apply
+    objects:
+      - apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: { name: db }
+        spec:
+          replicas: 3
+          selector: { matchLabels: { app: db } }
+          volumeClaimTemplates:
+            - metadata: { name: data }
+              spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          template:
+            metadata: { labels: { app: db } }
+            spec:
+              containers:
+                - { name: db, image: "db:1", volumeMounts: [{ name: data, mountPath: /data }] }
+  - { at: 50s, name: delete, do: delete, object: pod/db-1 }
+  - { at: 70s, name: unclaim, do: delete, object: pvc/data-db-1 }
+  - { at: 101s, name: shrink, do: scale, object: statefulset/db, replicas: 2 }
+moments:
+  begun: { when: { path: pods.total, equals: 1 } }
+  one: { when: { path: &ready objects.statefulsets.default/db.status.readyReplicas, equals: 1 } }
+  two: { when: { path: *ready, equals: 2 } }
+  three: { when: { path: *ready, equals: 3 } }
+  ending: { when: { path: pods.ending, equals: 1, after: delete } }
+  gone: { when: { path: pods.total, equals: 2, after: delete } }
+  made: { when: { path: pods.total, equals: 3, after: gone } }
+  back: { when: { path: pods.ready, equals: 3, after: gone } }
+  fewer: { when: { path: pods.total, equals: 2, after: shrink } }
+poster: 100s
+expect:
+  - path: &claim objects.persistentvolumeclaims.default/data-db-1.status.phase
+    equals: Bound
+  - { path: objects.persistentvolumeclaims.default/data-db-2.status.phase, equals: Bound }
+  - { path: &disks events.reasons.ProvisioningSucceeded.count, equals: 3 }
+  - { path: pods.ready, equals: 2 }
+  - { path: raft.violations, equals: 0 }
+figure: disks
+lesson:
+  - from: { moment: begun }
+    stop: { moment: three }
+    through: [{ moment: two }]
+    show: [pods]
+    clauses:
+      - en: A StatefulSet starts three databases, one by one.
+        ko: 스테이트풀셋이 데이터베이스 셋을 차례로 띄워요.
+        when: { moment: one }
+      - en: Each pod waits for the one before it.
+        ko: 앞의 파드가 준비돼야 다음이 떠요.
+        when: { moment: three }
+    noteRef: C3
+  - stop: { moment: three, plus: 10ms }
+    show: [pods, claims, volumes]
+    clauses:
+      - en: Each pod has a claim, which asks for a disk.
+        ko: 파드마다 디스크를 요청하는 클레임이 있어요.
+      - en: Each claim is bound to a volume of its own.
+        ko: 클레임은 저마다 자기 볼륨에 묶여요.
+        when: { moment: three, plus: 10ms }
+    noteRef: C3
+  - stop: { moment: three, plus: 20ms }
+    show: [pods, claims, volumes, nodes]
+    clauses:
+      - en: A disk is no part of a node.
+        ko: 디스크는 노드의 일부가 아니에요.
+      - en: It is attached to the one where its pod runs.
+        ko: 파드가 도는 노드에 붙여서 써요.
+        when: { moment: three, plus: 20ms }
+    noteRef: L4
+  - from: { moment: delete }
+    stop: { moment: gone }
+    through: [{ moment: ending }]
+    clauses:
+      - en: You delete `db-1`.
+        ko: "`db-1`을 지워요."
+        when: { moment: gone }
+    noteRef: C3
+    ask:
+      kind: choice
+      at: pods
+      question: { en: What takes its place?, ko: 그 자리에 무엇이 올까요? }
+      reveal: { moment: back }
+      options:
+        - text: { en: "`db-3`, on a new disk", ko: "새 디스크를 쓰는 `db-3`" }
+          if: { path: objects.pods.default/db-3.kind, equals: Pod }
+          because:
+            en: Then nobody would look after the old data.
+            ko: 그러면 옛 데이터를 맡을 파드가 없어요.
+        - text: { en: "`db-1`, on the same disk", ko: "같은 디스크를 쓰는 `db-1`" }
+          if:
+            all:
+              - { path: objects.pods.default/db-1.status.phase, equals: Running }
+              - { path: *disks, equals: 3 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+        - text: { en: A pod with any name, ko: 아무 이름의 파드 }
+          because:
+            en: A ReplicaSet does that. Here names are kept.
+            ko: 그건 레플리카셋이에요. 여기서는 이름을 지켜요.
+  - stop: { moment: back }
+    answers: true
+    show: [pods, claims, volumes, nodes, ages]
+    clauses:
+      - en: A new `db-1`, only seconds old.
+        ko: 방금 생긴 새 `db-1`이에요.
+        when: { moment: made }
+      - en: Its name leads to the old claim, and so to the old disk.
+        ko: 이름이 같아서 옛 클레임과 옛 디스크를 받아요.
+        when: { moment: back }
+    noteRef: C3
+  - from: { moment: unclaim }
+    stop: { moment: unclaim, plus: 500ms }
+    show: [pods, claims, volumes, nodes, doubt]
+    clauses:
+      - en: Now you delete its claim, while it is in use.
+        ko: 이제 그 파드가 쓰고 있는 클레임을 지워요.
+        when: { moment: unclaim, plus: 500ms }
+    noteRef: C3
+    ask:
+      kind: choice
+      at: volumes
+      question: { en: Is the disk gone?, ko: 디스크가 사라졌을까요? }
+      reveal: 100s
+      options:
+        - text: { en: Not while the pod is there, ko: 파드가 있는 동안은 아니에요 }
+          if: { path: *claim, equals: Bound }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+        - text: { en: "Yes, deleted is deleted", ko: "네, 지웠으니까요" }
+          because:
+            en: That would pull the disk from under a running database.
+            ko: 그러면 돌고 있는 데이터베이스가 디스크를 잃어요.
+  - stop: 100s
+    through: [85s]
+    answers: true
+    show: [pods, claims, volumes, nodes, holds]
+    clauses:
+      - en: The claim is only marked for deletion.
+        ko: 클레임에는 삭제 표시만 됐어요.
+        when: 71s
+      - en: A finalizer holds it as long as the pod uses it.
+        ko: 파드가 쓰는 동안 파이널라이저가 붙잡아요.
+        when: 100s
+    noteRef: C3
+  - from: { moment: shrink }
+    stop: 112s
+    clauses:
+      - en: You ask for two pods, and the last one goes.
+        ko: 파드를 둘로 줄이면 마지막 파드가 나가요.
+        when: { moment: fewer }
+      - en: Its disk comes off the node, but is kept.
+        ko: 그 디스크는 노드에서 떨어질 뿐 그대로 남아요.
+        when: 112s
+    noteRef: L4
+closing:
+  takeaway: *takeaway
+  note: L4
+  card:
+    en: Today a storage vendor’s own program makes and attaches disks, a CSI driver.
+    ko: 지금은 스토리지 업체의 프로그램인 CSI 드라이버가 디스크를 만들고 붙여요.
+  challenge:
+    en: Bring `db-2` back, or delete `db-1` once more. Which disk does each get?
+    ko: "`db-2`를 되살리거나 `db-1`을 다시 지워 보세요. 어느 디스크를 받을까요?"
+  deeds:
+    - label: { en: Scale back to 3, ko: 다시 3으로 늘리기 }
+      at: 112s
+      after: 12s
+      rests: true
+      because:
+        en: db-2 has its old disk, which is much older than the pod. The claim kept it.
+        ko: db-2는 파드보다 훨씬 오래된 옛 디스크를 받았어요. 클레임이 지켜 뒀어요.
+      actions: [{ do: scale, object: statefulset/db, replicas: 3 }]
+    - label: { en: Delete db-1, ko: db-1 지우기 }
+      at: 112s
+      after: 20s
+      rests: true
+      because:
+        en: db-1 has a new, empty disk. The finalizer let go, and the old disk went with its claim.
+        ko: db-1은 텅 빈 새 디스크를 받았어요. 파이널라이저가 놓자 옛 디스크는 클레임과 함께 사라졌어요.
+      actions: [{ do: delete, object: pod/db-1 }]
