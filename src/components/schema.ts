@@ -105,7 +105,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             objects: around.objects,
             apiserver: apiserverOf(raw.apiserver),
             scheduler: schedulerOf(raw.scheduler),
-            controllers: controllersOf(raw.controllers),
+            controllers: controllersOf(raw.controllers, Boolean(raw.cloud)),
             ...(raw.cloud && { cloud: cloudOf(raw.cloud) }),
             kubelets,
             ...(raw.metrics && { hasMetrics: true }),

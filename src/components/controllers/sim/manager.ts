@@ -11,6 +11,7 @@ import { garbageCollector, tendMonitors } from './garbagecollector';
 import { jobController } from './job';
 import { managerOf } from './managing';
 import { namespaceController } from './namespace';
+import { nodeIpamController } from './newNodes';
 import { nodeLifecycleController } from './nodelifecycle';
 import { volumeBinder } from './persistentvolume';
 import { autoscalerController } from './podautoscaler';
@@ -35,6 +36,7 @@ export const CONTROLLERS: readonly Controller[] = [
   ttlAfterFinishedController,
   nodeLifecycleController,
   taintEvictionController,
+  nodeIpamController,
   garbageCollector,
   podGarbageCollector,
   namespaceController,
