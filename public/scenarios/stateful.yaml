@@ -17,10 +17,12 @@ until: 150s
 rate: 3
 cluster:
   etcd: { members: 1 }
+  cloud: {}
+  storage: csi
   nodes:
-    - { name: node-a, images: ["db:1"] }
-    - { name: node-b, images: ["db:1"] }
-    - { name: node-c, images: ["db:1"] }
+    - { name: node-a, images: ["postgres:17"] }
+    - { name: node-b, images: ["postgres:17"] }
+    - { name: node-c, images: ["postgres:17"] }
 timeline:
   - at: 8s
     do: apply
@@ -38,7 +40,7 @@ timeline:
             metadata: { labels: { app: db } }
             spec:
               containers:
-                - { name: db, image: "db:1", volumeMounts: [{ name: data, mountPath: /data }] }
+                - { name: db, image: "postgres:17", volumeMounts: [{ name: data, mountPath: /data }] }
   - { at: 50s, name: delete, do: delete, object: pod/db-1 }
   - { at: 70s, name: unclaim, do: delete, object: pvc/data-db-1 }
   - { at: 101s, name: shrink, do: scale, object: statefulset/db, replicas: 2 }
@@ -107,7 +109,7 @@ lesson:
       reveal: { moment: back }
       options:
         - text: { en: "`db-3`, on a new disk", ko: "새 디스크를 쓰는 `db-3`" }
-          if: { path: objects.pods.default/db-3.kind, equals: Pod }
+          if: { path: *disks, atLeast: 4 }
           because:
             en: Then nobody would look after the old data.
             ko: 그러면 옛 데이터를 맡을 파드가 없어요.

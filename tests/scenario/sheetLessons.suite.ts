@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
 import { stretches } from '../../src/app/timeline/bands';
+import * as disks from '../../src/components/controllers/page/disks/DisksFigure';
 import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
 import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
@@ -30,7 +31,7 @@ function pictureAt(
   step = history.stepAt(at + 1),
 ): string {
   const { sheets } =
-    [owners, copies, queue, managers, jobs].find(
+    [disks, owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
@@ -60,9 +61,9 @@ function picturesOf(id: string, seed: number): string[] {
 }
 
 /** The picture so many seconds after the task's button. */
-function taskOf(id: string): (seconds: number) => string {
+function taskOf(id: string, deed = 0): (seconds: number) => string {
   const scenario = lesson(id);
-  const { at, actions } = scenario.closing?.deeds[0] ?? expect.fail('there is no task');
+  const { at, actions } = scenario.closing?.deeds[deed] ?? expect.fail('there is no task');
   const done = actions.map((action) => ({ at: at ?? 0, action }));
   const history = new Runs(scenario, scenario.seed, partsFor(scenario.cluster)).open(done);
   return (seconds) => pictureAt(history, (at ?? 0) + seconds * 1_000_000);
@@ -119,6 +120,20 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
   expect(asked).toMatch(/Copy 1 stopped .* Lease: Copy 1 +(\S+ Running ){2}missing$/);
   expect(taken).toMatch(/Copy 2 works .* Lease: Copy 2 .* nobody: (1[5-9]|20)\b.* Pending$/);
   expect(options).toContain('--leader-elect-lease-duration=15s');
+});
+
+test('stateful gives no answer away, and has the old disk under each new pod but the last', () => {
+  const [, , first = '', gap, back = '', asked, held] = picturesOf('stateful', 42);
+  const disksIn = (picture: string) => picture.match(/pvc-\w{4}…/g) ?? [];
+  expect(new Set(disksIn(first)).size).toBe(3);
+  expect(gap).toContain('no pod data-db-1');
+  expect(asked).not.toMatch(/Terminating|finalizer/);
+  expect(held).toMatch(/data-db-1 Terminating .* 30 s .*pvc-protection .*now: db-1/);
+  const [grown = '', lost = ''] = (lesson('stateful').closing?.deeds ?? []).map(({ after = 0 }, i) => taskOf('stateful', i)(after / 1e6));
+  expect([back, grown].map(disksIn)).toEqual([first, first].map(disksIn));
+  expect(disksIn(lost).map((one) => first.includes(one))).toEqual([true, false, true]);
+  expect(grown).toContain('db-2 Running');
+  expect(lost).toContain('db-1 Running');
 });
 
 test('work-queue has one row for each deleted pod, and no old result beside them', () => {

@@ -63,7 +63,9 @@ interface Finding {
   readonly by?: string | undefined;
   /** Verbatim. */
   readonly said?: string | undefined;
-  /** How many volumes a claim passes by, for each reason. */
+  /** Whose turn it is, if that one does not run. */
+readonly absent?: string;
+/** How many volumes a claim passes by, for each reason. */
   readonly passed?: Partial<Record<Unfit, number>>;
   /** It is worth a line under its row. */
   readonly isTrouble?: boolean;
@@ -212,10 +214,7 @@ function rowOf(chain: Chain): DiskRow {
     return { ...held(one, finding), name: one.spec.nodeName, status };
   });
   const hosts = pods.filter(({ status }) => status.phase === 'Running').map(nodeOf);
-  // An in-tree disk is attached without an object of its own.
-  const disk = volume && !volume.spec.csi ? diskNameOf(volume) : '';
-  const listed = chain.nodes
-    .filter(({ status }) => disk && status?.volumesAttached?.some(({ name }) => name === disk))
+  const listed = listersOf(chain)
     .map((node) => ({ ...absent(idOf(node), { cause: 'listed' }), status: 'attached' }));
   const mounted = [...new Set(volume ? hosts : [])].map((name) => ({
     ...absent(`node/${name}`, { cause: 'direct' }),
@@ -238,7 +237,7 @@ function thingOf({ epoch, now }: Run, object: KubeObject, finding: Finding): Thi
   const since = (time: string) => Math.max(0, Math.floor((now - sinceStart(epoch, time)) / 1e6));
   return {
     ...finding,
-    isTrouble: !CALM.some((one) => one === finding.cause),
+    isTrouble: Boolean(finding.absent) || !CALM.some((one) => one === finding.cause),
     id: idOf(object),
     name,
     status: deletionTimestamp ? 'Terminating' : gistOf(object),
@@ -268,8 +267,8 @@ function ofPod(chain: Chain, pod: Pod): Finding {
   const last = run.eventsOf(pod).at(-1);
   const said = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? quoted(last) : undefined;
   const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
-  if (!own && attachments[0] && !isShared)
-    return { cause: 'elsewhere', by: attachments[0].spec.nodeName, said };
+  const hosts = [...attachments.map(({ spec }) => spec.nodeName), ...listersOf(chain).map(keyOf)];
+if (hosts.length > 0 && !hosts.includes(nodeOf(pod)) && !isShared) return { cause: 'elsewhere', by: hosts[0], said };
   if (own && (!own.status?.attached || isGoing(own)))
     return { cause: 'awaitsDisk', by: nodeOf(pod), said };
   return { cause: said ? 'unmounted' : 'starting', by: nodeOf(pod), said };
@@ -304,7 +303,7 @@ function ofClaim({ run, pods, volumes }: Chain, claim: Claim): Finding {
   const maker = claim.metadata.annotations?.[ORDERED_FROM];
   if (isDelayed && !claim.metadata.annotations?.[SELECTED_NODE] && (isMade || fitting.length > 0))
     return { cause: 'consumer', by: classOf(claim), said };
-  if (isMade) return { cause: 'ordered', by: maker ?? kind.provisioner, said };
+  if (isMade) return { cause: 'ordered', by: maker ?? kind.provisioner, said, absent: ifStopped(run, 'provisioner') };
   return {
     cause: classOf(claim) && !kind ? 'noClass' : 'noVolume',
     by: classOf(claim),
@@ -336,9 +335,10 @@ function ofVolume(run: Run, volume: Volume): Finding {
 function ofAttachment({ run }: Chain, attachment: VolumeAttachment): Finding {
   const { spec, status } = attachment;
   const by = spec.attacher;
+const off = ifStopped(run, 'attacher');
   const said = (isGoing(attachment) ? status?.detachError : status?.attachError)?.message;
-  if (isGoing(attachment)) return { cause: said ? 'detachFails' : 'detaching', by, said };
-  if (!status?.attached) return { cause: said ? 'attachFails' : 'attaching', by, said };
+  if (isGoing(attachment)) return { cause: said ? 'detachFails' : 'detaching', by, said, absent: off };
+  if (!status?.attached) return { cause: said ? 'attachFails' : 'attaching', by, said, absent: off };
   return { cause: run.isTended(spec.nodeName) ? 'attached' : 'stranded', by };
 }
 
@@ -365,12 +365,12 @@ function holdOf(chain: Chain, { kind }: KubeObject, finalizer: string): Hold {
     );
   if (finalizer.startsWith('external-attacher/'))
     return kind === 'VolumeAttachment'
-      ? hold('detached')
+      ? hold('detached', [], ifStopped(run, 'attacher'))
       : hold(
           'unattached',
-          attachmentsOf(chain).map(({ spec }) => spec.nodeName),
+          attachmentsOf(chain).map(({ spec }) => spec.nodeName), ifStopped(run, 'attacher'),
         );
-  return hold(finalizer.startsWith('external-provisioner.') ? 'destroyed' : 'removed');
+  return finalizer.startsWith('external-provisioner.') ? hold('destroyed', [], ifStopped(run, 'provisioner')) : hold('removed');
 }
 
 /** A folder of the node, reserved for the claim: else the binder might give it to another one. */
@@ -402,8 +402,19 @@ function attachmentsOf({ attachments, volume }: Chain): VolumeAttachment[] {
   );
 }
 
+/** An in-tree disk is attached without an object of its own. */
+function listersOf({ nodes, volume }: Chain): Node[] {
+  const disk = volume && !volume.spec.csi && diskNameOf(volume);
+  return disk ? nodes.filter(({ status }) => status?.volumesAttached?.some(({ name }) => name === disk)) : [];
+}
+
 function ifAbsent({ leader }: Run, controller: string): string {
   return leader?.controllers[controller] === undefined ? controller : '';
+}
+
+function ifStopped({ moment: { world } }: Run, sidecar: string): string {
+  const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
+  return status === 'running' ? '' : sidecar;
 }
 
 function nodeOf({ spec }: Pod): string {

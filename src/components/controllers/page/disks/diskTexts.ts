@@ -4,12 +4,12 @@ import type { Hold, Thing } from '../../diskScenery';
 
 export type DiskTexts = (typeof texts)['en'];
 
-export function whyOf({ cause, name, by = '', passed = {} }: Thing, say: DiskTexts): string {
+export function whyOf({ cause, name, by = '', passed = {}, absent = '' }: Thing, say: DiskTexts): string {
   const list = Object.entries(passed).map(([why, count]) =>
     say.counted(count, say.unfit[why as Unfit]),
   );
   return (
-    sayer(say.causes)(cause, { name, by }) + (list.length > 0 ? say.passed(list.join(', ')) : '')
+    sayer(say.causes)(cause, { name, by }) + (list.length > 0 ? say.passed(list.join(', ')) : '') + (absent && say.absent(absent))
   );
 }
 
