@@ -2,11 +2,13 @@ import { nanosOf } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/release';
 import { FLAG_NAMES, removedIn } from './apiserver/commandLine';
 import { isForManager } from './apiserver/verbs';
+import { CLOUD_FLAGS } from './cloud/schema';
 import type { Refused } from './contract';
 import { MANAGER_FLAGS } from './controllers/flagNames';
 import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
 import { type Guess, guessesIn } from './kubelet/sim/software';
 import type { KubeSpec } from './spec';
+import { PROVISIONERS } from './storage/types';
 import type { Deed } from './verb';
 
 /**
@@ -187,24 +189,27 @@ const GAPS: readonly Gap[] = [
   },
   {
     at: /^StorageClass\.provisioner$/,
-    unless: (name) => name === 'kubernetes.io/no-provisioner',
+    unless: (name, kube) =>
+      name === 'kubernetes.io/no-provisioner' ||
+      name === (kube?.storage && PROVISIONERS[kube.storage.driver]),
     en: (name) => [
-      `Provisioners are not modelled yet, so "${name}" makes and deletes no volumes`,
-      'a claim of this class stays Pending until you create a PersistentVolume for it',
+      `No provisioner "${name}" runs here, so it makes and deletes no volumes`,
+      'create a PersistentVolume for each claim, or write cluster.storage: local in the scenario and use the class standard',
     ],
     ko: (name) => [
-      `프로비저너는 아직 모델에 없어서 "${name}"도 볼륨을 만들거나 지우지 않아요`,
-      '이 클래스의 클레임은 PersistentVolume을 직접 만들 때까지 Pending에 머물러요',
+      `"${name}" 프로비저너는 여기서 돌지 않아서 볼륨을 만들거나 지우지 않아요`,
+      'PersistentVolume을 직접 만들거나, 시나리오에 cluster.storage: local을 적고 standard 클래스를 쓰세요',
     ],
   },
   {
     at: /^PersistentVolume\.spec\.csi\.driver$/,
+    unless: (_, kube) => (kube?.storage?.driver ?? 'local') !== 'local',
     en: (name) => [
-      `Attaching is not modelled yet, so a volume of "${name}" is mounted at once, even on two nodes`,
+      `Without cluster.storage: csi nothing is attached, so a volume of "${name}" is mounted at once, even on two nodes`,
       'a real ReadWriteOnce disk keeps the second pod waiting with a Multi-Attach error',
     ],
     ko: (name) => [
-      `볼륨 연결(attach)은 아직 모델에 없어서 "${name}" 볼륨이 노드 두 곳에서도 바로 마운트돼요`,
+      `cluster.storage: csi가 없으면 연결(attach)을 건너뛰어서 "${name}" 볼륨이 노드 두 곳에서도 바로 마운트돼요`,
       '실제 ReadWriteOnce 디스크라면 두 번째 파드는 Multi-Attach 오류로 기다려요',
     ],
   },
@@ -431,19 +436,28 @@ interface Written {
   readonly timeline: readonly { readonly action: Deed }[];
 }
 
+function programOf(action: Deed) {
+  if (!isForManager(action as object)) return 'apiserver';
+  return String(action.target).startsWith('cloud') ? 'cloud' : 'manager';
+}
+
 function idleFlags(
   kube: KubeSpec | null,
-  program: 'apiserver' | 'manager',
+  program: 'apiserver' | 'manager' | 'cloud',
   flags: object,
   ...path: Refused['path']
 ): Refused[] {
-  const known: readonly string[] = program === 'manager' ? MANAGER_FLAGS : FLAG_NAMES;
+  const known: readonly string[] = {
+    apiserver: FLAG_NAMES,
+    manager: MANAGER_FLAGS,
+    cloud: CLOUD_FLAGS,
+  }[program];
   const found: Refused[] = [];
   const tell = (message: string, remedy: string) => found.push({ path, message, remedy });
   const others: string[] = [];
   for (const [name, value] of Object.entries(flags)) {
     if (value === null || known.includes(name)) continue;
-    if (kube && removedIn(kube.release, program, name))
+    if (kube && program !== 'cloud' && removedIn(kube.release, program, name))
       tell(
         `This release has no --${name} any more, so the program stops with "unknown flag"`,
         'leave it out',
@@ -480,15 +494,10 @@ export function unmodelledIn(
       idleFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
     ),
     ...idleFlags(kube, 'manager', kube?.controllers.line ?? {}, 'cluster', 'controllers'),
+    ...idleFlags(kube, 'cloud', kube?.cloud?.line ?? {}, 'cluster', 'cloud'),
     ...timeline.flatMap(({ action }, i) =>
       action.do === 'flags'
-        ? idleFlags(
-            kube,
-            isForManager(action as object) ? 'manager' : 'apiserver',
-            action.set as object,
-            'timeline',
-            i,
-          )
+        ? idleFlags(kube, programOf(action), action.set as object, 'timeline', i)
         : [],
     ),
     ...among(kube?.objects ?? []),

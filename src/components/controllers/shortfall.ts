@@ -1,5 +1,11 @@
 import type { Micros } from '../../kernel/types';
-import { claimsOf, type PersistentVolumeClaim } from '../../kube/storage';
+import {
+  claimsOf,
+  diskNameOf,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  type VolumeAttachment,
+} from '../../kube/storage';
 import { sinceStart } from '../../kube/time';
 import type {
   Condition,
@@ -43,12 +49,14 @@ const OF_PODS = [
   'image',
   'config',
   'mount',
+  'diskHeld',
   'outOfMemory',
   'killedByProbe',
   'crashes',
   'probe',
   'readinessGate',
   'unjudged',
+  'attaching',
   'ending',
   'starting',
   'warming',
@@ -384,10 +392,48 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   }
   const probe = last(/^Unhealthy/);
   if (probe && unready.some(({ state }) => state.running)) return told('probe', probe);
+  const disk = node && ofDisks(scope, pod, node, last(/^FailedAttachVolume/));
+  if (disk) return disk;
   if (events.at(-1)?.reason === 'FailedMount') return told('mount', events.at(-1));
   if (readinessGates.length > 0 && conditionOf(pod, 'ContainersReady')?.status === 'True')
     return found('readinessGate', conditional(pod, 'Ready'));
   return told('starting', events.at(-1));
+}
+
+/** null = it waits for none. */
+function ofDisks(scope: Scope, pod: Pod, node: Node, event?: KubeEvent): Shortfall | null {
+  for (const { key, name: by } of claimsOf(pod)) {
+    const name = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`)?.spec.volumeName;
+    const volume = scope.get<PersistentVolume>(`persistentvolume/${name}`);
+    const disk = volume ? diskNameOf(volume) : '';
+    const has = ({ status }: Node) => status.volumesAttached?.some((one) => one.name === disk);
+    if (disk === '' || has(node)) continue;
+    const attachments = (scope.objects as VolumeAttachment[]).filter(
+      ({ kind, spec }) => kind === 'VolumeAttachment' && spec.source.persistentVolumeName === name,
+    );
+    const holder = (scope.objects as Node[]).find((one) => one.kind === 'Node' && has(one));
+    // Where nobody attaches anything, nobody waits for it.
+    if (!holder && attachments.length === 0 && !node.status.volumesInUse?.includes(disk)) continue;
+    const own = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
+    const attachment = own ?? attachments[0];
+    const where = attachment?.spec.nodeName ?? (holder ?? node).metadata.name;
+    const cause = where === pod.spec.nodeName ? 'attaching' : 'diskHeld';
+    const further =
+      holder && !own
+        ? witness(holder, (one) => (has(one) ? `volumesAttached: ${disk}` : ''))
+        : attachment &&
+          witness(
+            attachment,
+            ({ status }) =>
+              (status?.detachError ?? status?.attachError)?.message ??
+              `attached: ${status?.attached}`,
+          );
+    return above(
+      found(cause, { ...witness(pod), event }, { by, node: where }),
+      further ? [further] : [],
+    );
+  }
+  return null;
 }
 
 function ofUnplaced(scope: Scope, pod: Pod): Shortfall {
