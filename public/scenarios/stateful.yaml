@@ -20,9 +20,9 @@ cluster:
   cloud: {}
   storage: csi
   nodes:
-    - { name: node-a, images: ["postgres:17"] }
-    - { name: node-b, images: ["postgres:17"] }
-    - { name: node-c, images: ["postgres:17"] }
+    - { name: node-a, images: ["redis:7"] }
+    - { name: node-b, images: ["redis:7"] }
+    - { name: node-c, images: ["redis:7"] }
 timeline:
   - at: 8s
     do: apply
@@ -40,7 +40,7 @@ timeline:
             metadata: { labels: { app: db } }
             spec:
               containers:
-                - { name: db, image: "postgres:17", volumeMounts: [{ name: data, mountPath: /data }] }
+                - { name: db, image: "redis:7", volumeMounts: [{ name: data, mountPath: /data }] }
   - { at: 50s, name: delete, do: delete, object: pod/db-1 }
   - { at: 70s, name: unclaim, do: delete, object: pvc/data-db-1 }
   - { at: 101s, name: shrink, do: scale, object: statefulset/db, replicas: 2 }

@@ -7,7 +7,6 @@ import {
   driverOf,
   isMeantFor,
   mismatchOf,
-  ORDERED_FROM,
   PROTECTIONS,
   SELECTED_NODE,
   type StorageClass,
@@ -300,7 +299,7 @@ function ofClaim({ run, pods, volumes }: Chain, claim: Claim): Finding {
   const isDelayed = kind?.volumeBindingMode === 'WaitForFirstConsumer';
   if (fitting.some((one) => !isDelayed || isMeantFor(one, claim))) return { cause: 'found' };
   const isMade = kind !== undefined && !driverOf(kind).startsWith('kubernetes.io/');
-  const maker = claim.metadata.annotations?.[ORDERED_FROM];
+  const maker = claim.metadata.annotations?.['volume.beta.kubernetes.io/storage-provisioner'];
   if (isDelayed && !claim.metadata.annotations?.[SELECTED_NODE] && (isMade || fitting.length > 0))
     return { cause: 'consumer', by: classOf(claim), said };
   if (isMade) return { cause: 'ordered', by: maker ?? kind.provisioner, said, absent: ifStopped(run, 'provisioner') };
