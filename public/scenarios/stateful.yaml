@@ -81,16 +81,16 @@ lesson:
     clauses:
       - en: Each pod has a claim, which asks for a disk.
         ko: 파드마다 디스크를 요청하는 클레임이 있어요.
-      - en: Each claim is bound to a volume of its own.
-        ko: 클레임은 저마다 자기 볼륨에 묶여요.
+      - en: A controller, the binder, ties each to its own volume.
+        ko: 바인더라는 컨트롤러가 볼륨을 하나씩 묶어 줘요.
         when: { moment: three, plus: 10ms }
     noteRef: C3
   - stop: { moment: three, plus: 20ms }
     show: [pods, claims, volumes, nodes]
     clauses:
-      - en: A disk is no part of a node.
-        ko: 디스크는 노드의 일부가 아니에요.
-      - en: It is attached to the one where its pod runs.
+      - en: These disks were made in the cloud.
+        ko: 이 디스크들은 클라우드에서 만들었어요.
+      - en: Each is attached to the node where its pod runs.
         ko: 파드가 도는 노드에 붙여서 써요.
         when: { moment: three, plus: 20ms }
     noteRef: L4
@@ -125,10 +125,10 @@ lesson:
             ko: 그건 레플리카셋이에요. 여기서는 이름을 지켜요.
   - stop: { moment: back }
     answers: true
-    show: [pods, claims, volumes, nodes, ages]
+    show: [pods, claims, volumes, nodes, heir]
     clauses:
-      - en: A new `db-1`, only seconds old.
-        ko: 방금 생긴 새 `db-1`이에요.
+      - en: A new pod, called `db-1` again.
+        ko: 새 파드인데 이름은 다시 `db-1`이에요.
         when: { moment: made }
       - en: Its name leads to the old claim, and so to the old disk.
         ko: 이름이 같아서 옛 클레임과 옛 디스크를 받아요.
@@ -168,36 +168,36 @@ lesson:
         when: 100s
     noteRef: C3
   - from: { moment: shrink }
-    stop: 112s
+    stop: 116s
     clauses:
       - en: You ask for two pods, and the last one goes.
         ko: 파드를 둘로 줄이면 마지막 파드가 나가요.
         when: { moment: fewer }
       - en: Its disk comes off the node, but is kept.
         ko: 그 디스크는 노드에서 떨어질 뿐 그대로 남아요.
-        when: 112s
+        when: 116s
     noteRef: L4
 closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: Today a storage vendor’s own program makes and attaches disks, a CSI driver.
+    en: Today disks are made and attached by a CSI driver, the storage vendor’s own program.
     ko: 지금은 스토리지 업체의 프로그램인 CSI 드라이버가 디스크를 만들고 붙여요.
   challenge:
     en: Bring `db-2` back, or delete `db-1` once more. Which disk does each get?
     ko: "`db-2`를 되살리거나 `db-1`을 다시 지워 보세요. 어느 디스크를 받을까요?"
   deeds:
     - label: { en: Scale back to 3, ko: 다시 3으로 늘리기 }
-      at: 112s
-      after: 12s
+      at: 116s
+      after: 16s
       rests: true
       because:
         en: db-2 has its old disk, which is much older than the pod. The claim kept it.
         ko: db-2는 파드보다 훨씬 오래된 옛 디스크를 받았어요. 클레임이 지켜 뒀어요.
       actions: [{ do: scale, object: statefulset/db, replicas: 3 }]
     - label: { en: Delete db-1, ko: db-1 지우기 }
-      at: 112s
-      after: 20s
+      at: 116s
+      after: 22s
       rests: true
       because:
         en: db-1 has a new, empty disk. The finalizer let go, and the old disk went with its claim.

@@ -172,12 +172,19 @@ test.each([
 ])('with %j a claim gets its volume, and a stopped provisioner is named', (cluster, place) => {
   const rowsAt = run(cluster, [claim('data'), pod('a', 'data')]);
   expect(rowsAt(20).map(causesOf)).toEqual([`uses bound deletes ${place}`]);
-  expect(rowsAt(12, [[1, { do: 'crash', target: 'provisioner' }]])[0]?.claims).toMatchObject([{ cause: 'ordered', absent: 'provisioner' }]);
+  expect(rowsAt(12, [[1, { do: 'crash', target: 'provisioner' }]])[0]?.claims).toMatchObject([
+    { cause: 'ordered', absent: 'provisioner' },
+  ]);
 });
 
 test('a pod on a second node is told where its disk is', () => {
-  const pods = ['a', 'b'].map((name) => pod(name, 'data', { nodeSelector: { 'kubernetes.io/hostname': `node-${name}` } }));
-  const row = named(run({ storage: 'csi', cloud: {}, nodes: 2 }, [claim('data'), ...pods])(20), 'data');
+  const pods = ['a', 'b'].map((name) =>
+    pod(name, 'data', { nodeSelector: { 'kubernetes.io/hostname': `node-${name}` } }),
+  );
+  const row = named(
+    run({ storage: 'csi', cloud: {}, nodes: 2 }, [claim('data'), ...pods])(20),
+    'data',
+  );
   expect(row.pods.filter(({ isTrouble }) => isTrouble)).toMatchObject([
     { cause: 'elsewhere', by: row.nodes[0]?.name, said: expect.stringContaining('Multi-Attach') },
   ]);

@@ -123,13 +123,16 @@ test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed
 });
 
 test('stateful gives no answer away, and has the old disk under each new pod but the last', () => {
-  const [, , first = '', gap, back = '', asked, held] = picturesOf('stateful', 42);
+  const [, , first = '', gap, back = '', asked, held, kept] = picturesOf('stateful', 42);
   const disksIn = (picture: string) => picture.match(/pvc-\w{4}…/g) ?? [];
   expect(new Set(disksIn(first)).size).toBe(3);
+  expect(kept).toMatch(/no pod data-db-2 Bound \S+ Bound$/);
   expect(gap).toContain('no pod data-db-1');
   expect(asked).not.toMatch(/Terminating|finalizer/);
   expect(held).toMatch(/data-db-1 Terminating .* 30 s .*pvc-protection .*now: db-1/);
-  const [grown = '', lost = ''] = (lesson('stateful').closing?.deeds ?? []).map(({ after = 0 }, i) => taskOf('stateful', i)(after / 1e6));
+  const [grown = '', lost = ''] = (lesson('stateful').closing?.deeds ?? []).map(
+    ({ after = 0 }, i) => taskOf('stateful', i)(after / 1e6),
+  );
   expect([back, grown].map(disksIn)).toEqual([first, first].map(disksIn));
   expect(disksIn(lost).map((one) => first.includes(one))).toEqual([true, false, true]);
   expect(grown).toContain('db-2 Running');

@@ -63,8 +63,8 @@ interface Finding {
   /** Verbatim. */
   readonly said?: string | undefined;
   /** Whose turn it is, if that one does not run. */
-readonly absent?: string;
-/** How many volumes a claim passes by, for each reason. */
+  readonly absent?: string;
+  /** How many volumes a claim passes by, for each reason. */
   readonly passed?: Partial<Record<Unfit, number>>;
   /** It is worth a line under its row. */
   readonly isTrouble?: boolean;
@@ -213,8 +213,10 @@ function rowOf(chain: Chain): DiskRow {
     return { ...held(one, finding), name: one.spec.nodeName, status };
   });
   const hosts = pods.filter(({ status }) => status.phase === 'Running').map(nodeOf);
-  const listed = listersOf(chain)
-    .map((node) => ({ ...absent(idOf(node), { cause: 'listed' }), status: 'attached' }));
+  const listed = listersOf(chain).map((node) => ({
+    ...absent(idOf(node), { cause: 'listed' }),
+    status: 'attached',
+  }));
   const mounted = [...new Set(volume ? hosts : [])].map((name) => ({
     ...absent(`node/${name}`, { cause: 'direct' }),
     status: 'mounted',
@@ -267,7 +269,8 @@ function ofPod(chain: Chain, pod: Pod): Finding {
   const said = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? quoted(last) : undefined;
   const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
   const hosts = [...attachments.map(({ spec }) => spec.nodeName), ...listersOf(chain).map(keyOf)];
-if (hosts.length > 0 && !hosts.includes(nodeOf(pod)) && !isShared) return { cause: 'elsewhere', by: hosts[0], said };
+  if (hosts.length > 0 && !hosts.includes(nodeOf(pod)) && !isShared)
+    return { cause: 'elsewhere', by: hosts[0], said };
   if (own && (!own.status?.attached || isGoing(own)))
     return { cause: 'awaitsDisk', by: nodeOf(pod), said };
   return { cause: said ? 'unmounted' : 'starting', by: nodeOf(pod), said };
@@ -278,8 +281,7 @@ function ofClaim({ run, pods, volumes }: Chain, claim: Claim): Finding {
   const { volumeName } = claim.spec;
   const events = run.eventsOf(claim);
   const said = quoted(events.findLast(({ type }) => type === 'Warning') ?? events.at(-1));
-  if (claim.status?.phase === 'Bound')
-    return { cause: pods.length > 0 ? 'bound' : 'kept', by: volumeName };
+  if (claim.status?.phase === 'Bound') return { cause: pods.length > 0 ? 'bound' : 'kept' };
   if (claim.status?.phase === 'Lost') return { cause: 'lost', by: volumeName, said };
   const binder = ifAbsent(run, 'persistentvolume-binder-controller');
   if (binder !== '') return { cause: 'off', by: binder };
@@ -302,7 +304,13 @@ function ofClaim({ run, pods, volumes }: Chain, claim: Claim): Finding {
   const maker = claim.metadata.annotations?.['volume.beta.kubernetes.io/storage-provisioner'];
   if (isDelayed && !claim.metadata.annotations?.[SELECTED_NODE] && (isMade || fitting.length > 0))
     return { cause: 'consumer', by: classOf(claim), said };
-  if (isMade) return { cause: 'ordered', by: maker ?? kind.provisioner, said, absent: ifStopped(run, 'provisioner') };
+  if (isMade)
+    return {
+      cause: 'ordered',
+      by: maker ?? kind.provisioner,
+      said,
+      absent: ifStopped(run, 'provisioner'),
+    };
   return {
     cause: classOf(claim) && !kind ? 'noClass' : 'noVolume',
     by: classOf(claim),
@@ -334,10 +342,12 @@ function ofVolume(run: Run, volume: Volume): Finding {
 function ofAttachment({ run }: Chain, attachment: VolumeAttachment): Finding {
   const { spec, status } = attachment;
   const by = spec.attacher;
-const off = ifStopped(run, 'attacher');
+  const off = ifStopped(run, 'attacher');
   const said = (isGoing(attachment) ? status?.detachError : status?.attachError)?.message;
-  if (isGoing(attachment)) return { cause: said ? 'detachFails' : 'detaching', by, said, absent: off };
-  if (!status?.attached) return { cause: said ? 'attachFails' : 'attaching', by, said, absent: off };
+  if (isGoing(attachment))
+    return { cause: said ? 'detachFails' : 'detaching', by, said, absent: off };
+  if (!status?.attached)
+    return { cause: said ? 'attachFails' : 'attaching', by, said, absent: off };
   return { cause: run.isTended(spec.nodeName) ? 'attached' : 'stranded', by };
 }
 
@@ -367,9 +377,12 @@ function holdOf(chain: Chain, { kind }: KubeObject, finalizer: string): Hold {
       ? hold('detached', [], ifStopped(run, 'attacher'))
       : hold(
           'unattached',
-          attachmentsOf(chain).map(({ spec }) => spec.nodeName), ifStopped(run, 'attacher'),
+          attachmentsOf(chain).map(({ spec }) => spec.nodeName),
+          ifStopped(run, 'attacher'),
         );
-  return finalizer.startsWith('external-provisioner.') ? hold('destroyed', [], ifStopped(run, 'provisioner')) : hold('removed');
+  return finalizer.startsWith('external-provisioner.')
+    ? hold('destroyed', [], ifStopped(run, 'provisioner'))
+    : hold('removed');
 }
 
 /** A folder of the node, reserved for the claim: else the binder might give it to another one. */
@@ -404,7 +417,9 @@ function attachmentsOf({ attachments, volume }: Chain): VolumeAttachment[] {
 /** An in-tree disk is attached without an object of its own. */
 function listersOf({ nodes, volume }: Chain): Node[] {
   const disk = volume && !volume.spec.csi && diskNameOf(volume);
-  return disk ? nodes.filter(({ status }) => status?.volumesAttached?.some(({ name }) => name === disk)) : [];
+  return disk
+    ? nodes.filter(({ status }) => status?.volumesAttached?.some(({ name }) => name === disk))
+    : [];
 }
 
 function ifAbsent({ leader }: Run, controller: string): string {

@@ -59,10 +59,21 @@ export const workload = panel({
   load: () => import('./WorkloadPanel'),
 });
 
-/** Pods, their claims, the volumes of these and where they are attached. `doubt` hides what a deleted claim comes to. */
+/** Pods, their claims, the volumes of these and where they are attached. `heir` has the ages only where a pod is younger than its disk; `doubt` hides what a deleted claim comes to. */
 export const disks = figure({
   name: 'disks',
-  layers: ['pods', 'claims', 'volumes', 'nodes', 'ages', 'doubt', 'holds', 'guards', 'troubles'],
+  layers: [
+    'pods',
+    'claims',
+    'volumes',
+    'nodes',
+    'ages',
+    'heir',
+    'doubt',
+    'holds',
+    'guards',
+    'troubles',
+  ],
   asks: 'below',
   glides: true,
   load: () => import('./disks/DisksFigure'),

@@ -73,7 +73,7 @@ export function layoutDisks({ set, rows }: DisksView, paper: Paper) {
   const names = COLUMNS.filter((name) => show.has(name));
   if (names.length <= 1) return { marks: procession(set, rows, paper), height: paper.height };
   const gap = width * (isCramped(paper) ? 0.036 : 0.045);
-  const shareOf = (name: Column) => (name !== 'nodes' ? 1 : isCramped(paper) ? 0.72 : 0.6);
+  const shareOf = (name: Column) => (name !== 'nodes' ? 1 : isCramped(paper) ? 0.78 : 0.6);
   const sum = (some: readonly Column[]) => some.reduce((all, one) => all + shareOf(one), 0);
   const unit = (width - 4 - gap * (names.length - 1)) / sum(names);
   const columns = names.map((name, i) => ({
@@ -84,12 +84,10 @@ export function layoutDisks({ set, rows }: DisksView, paper: Paper) {
   const depthOf = ({ pods, nodes }: DiskRow) =>
     Math.min(STACK, Math.max(1, pods.length, nodes.length));
   const notes = rows.map((row) => notesOf(row, paper));
-  let y = 1.7 * type;
+  let y = 2.1 * type;
   const free = notes.flat().reduce((rest, { height }) => rest - height, paper.height - y);
   const even = free / rows.reduce((all, row) => all + depthOf(row), 0);
-  const pitch = Math.floor(
-    Math.min(6.6 * type, Math.max((isCramped(paper) ? 5 : 4.2) * type, even)),
-  );
+  const pitch = Math.floor(Math.min(7 * type, Math.max((isCramped(paper) ? 5 : 3.9) * type, even)));
   const grid = { ...paper, columns, gap, pitch, tall: pitch * 0.84 };
   const marks = columns.map(({ name, ...at }) =>
     mark(
@@ -100,7 +98,7 @@ export function layoutDisks({ set, rows }: DisksView, paper: Paper) {
       say.columns[name],
       fitted([say.heads[name]], [type, SMALLEST], at.width + gap, {
         x: at.width / 2,
-        y: 0.7 * type,
+        y: 1.1 * type,
         look: 'middle quiet',
       }),
     ),
@@ -163,6 +161,8 @@ function procession(set: Thing | null, rows: readonly DiskRow[], paper: Paper): 
 function chain(row: DiskRow, top: number, grid: Grid): Mark[] {
   const { columns, gap, pitch, tall, show, say, type } = grid;
   const isAsked = show.has('doubt') && row.claims.some(isDeleted);
+  const isHeir = show.has('heir') && (row.pods[0]?.age ?? Infinity) < (row.volumes[0]?.age ?? 0);
+  const paper = isHeir ? { ...grid, show: new Set([...show, 'ages']) } : grid;
   const taut = show.has('holds')
     ? [...row.claims, ...row.volumes]
         .filter(isDeleted)
@@ -203,7 +203,7 @@ function chain(row: DiskRow, top: number, grid: Grid): Mark[] {
       };
       return [
         ...(isTied ? [tie] : []),
-        ...sheet(thing, name, at, grid),
+        ...sheet(thing, name, at, paper),
         ...clamps(thing, at, grid),
       ];
     });
@@ -247,7 +247,9 @@ function sheet(thing: Thing, column: Column, at: Area, paper: Paper, isAsked = f
   const facts = isCramped(paper)
     ? [status, ...age]
     : [widthOf(joined, type * 0.85) > room ? status : joined];
-  const tone = isAsked || (isDeleted(thing) && thing.holds.length > 0) ? 'strong own' : '';
+  const holding = isDeleted(thing) ? thing.holds.map((hold) => releaseOf(hold, say)) : [];
+  const isHeir = hasAge && show.has('heir');
+  const tone = isAsked || holding.length > 0 || (isHeir && isDisk) ? 'strong own' : '';
   // The style sheet rounds a disk by half of its lid.
   const lid = isDisk ? (type < 18 ? 10 : 18) : 0;
   const step = type * (isCramped(paper) ? 1.12 : 1.3);
@@ -270,13 +272,22 @@ function sheet(thing: Thing, column: Column, at: Area, paper: Paper, isAsked = f
     : isDeleted(thing) || isAsked
       ? 'leaf vacant'
       : thing.isReady
-        ? 'working'
+        ? isHeir
+          ? 'barrier'
+          : 'working'
         : isDisk
           ? 'leaf edited'
           : 'leaf';
   const look = isDisk ? `${body} disk ${type < 18 ? 'fine' : ''}` : body;
   return [
-    mark(thing.id, look, column, at, isAsked ? say.guess : whyOf(thing, say), words),
+    mark(
+      thing.id,
+      look,
+      column,
+      at,
+      isAsked ? say.guess : holding.join(' ') || whyOf(thing, say),
+      words,
+    ),
     ...(isDisk ? [{ ...at, height: lid, key: `lid ${thing.id}`, look, layer: column }] : []),
   ];
 }

@@ -17,7 +17,7 @@ import { releaseOf, texts, whyOf } from './diskTexts';
 /** Rows that are drawn; the others are found by name. */
 const MOST = 24;
 /** The deeds, and what a mark says when it is clicked. */
-const FOOT = 56;
+const FOOT = 76;
 
 /** The figure for any cluster, as long as it needs to be, with the deeds of one row. */
 export default function DisksPanel({ instant, size, side, variant }: PanelProps) {
@@ -100,7 +100,7 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
               />
             );
           })}
-          {wanting && <Remedy row={wanting} />}
+          {wanting && <Remedy row={wanting} isNamed={wanting !== row} />}
         </footer>
       )}
       <p aria-live="polite">
@@ -184,19 +184,20 @@ export function AddVolume({ id }: { readonly id: string }) {
   );
 }
 
-function Remedy({ row: { key, remedy } }: { readonly row: DiskRow }) {
+function Remedy({ row: { claims, remedy }, isNamed }: { row: DiskRow; isNamed?: boolean }) {
   const say = texts[useOrreryState(({ view }) => view.lang)];
   return (
     remedy && (
       <Deed
-        label={say.add}
-        title={`${key}: ${say.adds}`}
+        label={isNamed ? `${say.add}: ${claims[0]?.name}` : say.add}
+        title={say.adds}
         action={{ do: 'apply', objects: [remedy] }}
       />
     )
   );
 }
 
+/** Time goes on after it: what comes of a deed is the work of controllers. */
 function Deed({ label, title, action }: { label: string; title: string; action: Action | null }) {
   const { session } = useOrrery();
   const canAct = useOrreryState(obstacleToActing) === 'none';
@@ -206,7 +207,7 @@ function Deed({ label, title, action }: { label: string; title: string; action: 
       className="btn"
       title={title}
       disabled={!canAct || action === null}
-      onClick={() => action && void session.act([action])}
+      onClick={() => action && void session.act([action]).then(() => session.play())}
     >
       {label}
     </button>

@@ -4,12 +4,17 @@ import type { Hold, Thing } from '../../diskScenery';
 
 export type DiskTexts = (typeof texts)['en'];
 
-export function whyOf({ cause, name, by = '', passed = {}, absent = '' }: Thing, say: DiskTexts): string {
+export function whyOf(
+  { cause, name, by = '', passed = {}, absent = '' }: Thing,
+  say: DiskTexts,
+): string {
   const list = Object.entries(passed).map(([why, count]) =>
     say.counted(count, say.unfit[why as Unfit]),
   );
   return (
-    sayer(say.causes)(cause, { name, by }) + (list.length > 0 ? say.passed(list.join(', ')) : '') + (absent && say.absent(absent))
+    sayer(say.causes)(cause, { name, by }) +
+    (list.length > 0 ? say.passed(list.join(', ')) : '') +
+    (absent && say.absent(absent))
   );
 }
 
@@ -59,7 +64,7 @@ export const texts = {
       elsewhere:
         'Pod {{name}} waits: its disk is still attached to {{by}}, and serves one node at a time.',
       unmounted: 'A volume of pod {{name}} cannot be made ready on {{by}}.',
-      bound: 'Claim {{name}} is bound to volume {{by}}. No other claim can have that.',
+      bound: 'Claim {{name}} is bound to its volume. No other claim can have that.',
       kept: 'No pod uses claim {{name}}. It keeps its volume all the same.',
       missing: 'A pod names claim {{name}}, which does not exist.',
       lost: 'Claim {{name}} has lost volume {{by}}, and gets no other.',
@@ -114,7 +119,7 @@ export const texts = {
     },
     heads: {
       pods: 'Pod',
-      claims: 'Claim',
+      claims: 'Claim (PVC)',
       volumes: 'Volume (disk)',
       nodes: 'Node',
     },
@@ -176,7 +181,7 @@ export const texts = {
       elsewhere:
         '{{name}} 파드가 기다려요. 한 노드에만 붙는 디스크가 아직 {{by}} 노드에 붙어 있어요.',
       unmounted: '{{name}} 파드의 볼륨을 {{by}} 노드에 준비하지 못했어요.',
-      bound: '{{name}} 클레임은 {{by}} 볼륨에 묶여 있어요. 다른 클레임은 그 볼륨을 못 써요.',
+      bound: '{{name}} 클레임은 볼륨에 묶여 있어요. 다른 클레임은 그 볼륨을 못 써요.',
       kept: '{{name}} 클레임을 쓰는 파드가 없어요. 그래도 볼륨은 그대로 갖고 있어요.',
       missing: '파드가 찾는 {{name}} 클레임이 없어요.',
       lost: '{{name}} 클레임이 {{by}} 볼륨을 잃었어요. 다른 볼륨은 받지 않아요.',
@@ -229,7 +234,7 @@ export const texts = {
     },
     heads: {
       pods: '파드',
-      claims: '클레임',
+      claims: '클레임(PVC)',
       volumes: '볼륨(디스크)',
       nodes: '노드',
     },
