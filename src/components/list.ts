@@ -20,7 +20,9 @@ import type { JobsView } from './controllers/jobScenery';
 import type { ManagersView, QueueView } from './controllers/laneViews';
 import { controllersNames } from './controllers/names';
 import { controllersSeen, storageSeen } from './controllers/observe';
+import type { NamespaceView } from './controllers/serviceViews';
 import type { ControllersView } from './controllers/types';
+import type { VigilView } from './controllers/vigil';
 import type { RevisionsView } from './etcd/browse';
 import { etcdNames } from './etcd/names';
 import { etcdSeen } from './etcd/observe';
@@ -322,6 +324,8 @@ export type ViewObject =
   | PlacementView
   | DisksView
   | ControllersView
+  | VigilView
+  | NamespaceView
   | JobsView
   | QueueView
   | ManagersView

@@ -9,16 +9,20 @@ import {
   lanes,
   managers,
   managersPicture,
+  namespace,
+  namespacePicture,
   owners,
   ownersPicture,
   queue,
   queuePicture,
   replicas,
   rollout,
+  services,
   workload,
 } from './controllers/page/panels';
 import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
+import { heartbeats, heartbeatsPanel } from './kubelet/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
@@ -36,11 +40,14 @@ export const PANELS = [
   store,
   latency,
   workload,
+  services,
+  namespacePicture,
   board,
   picture,
   pipeline,
   disksPanel,
   lanes,
+  heartbeatsPanel,
   queuePicture,
   managersPicture,
   stations,
@@ -61,6 +68,8 @@ export const FIGURES = [
   rollout,
   queue,
   managers,
+  heartbeats,
+  namespace,
   placement,
   disks,
   owners,
@@ -113,6 +122,8 @@ export const CARDS: Readonly<
   job: object,
   cronjob: object,
   horizontalpodautoscaler: object,
+  service: object,
+  namespace: object,
   ingress: object,
   ingressclass: object,
   networkpolicy: object,

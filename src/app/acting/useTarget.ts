@@ -41,8 +41,10 @@ export function useTarget(): {
 const SUBJECTS: Readonly<Record<string, string>> = {
   scheduler: 'scheduler',
   placement: 'scheduler',
+  namespace: 'controllers',
   pipeline: 'apiserver',
   gate: 'apiserver',
+  heartbeats: 'kubelet',
   workload: 'workload',
   jobs: 'workload',
 };

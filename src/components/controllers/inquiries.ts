@@ -6,7 +6,9 @@ import { disksAt } from './diskScenery';
 import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';
+import { namespaceAt, servicesAt } from './serviceViews';
 import { controllerOf } from './sim/caches';
+import { vigilAt } from './vigil';
 import { runAt, whyShort, workloadTurns } from './workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
@@ -26,6 +28,9 @@ export const answers = {
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
     workloadTurns,
+    vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
+    services: servicesAt,
+    namespace: namespaceAt,
   },
   scenery(moment, { figure }) {
     const view = SCENERY[figure]?.(moment) ?? null;
@@ -39,6 +44,8 @@ const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
   owners: ownersAt,
   disks: disksAt,
   queue: queueAt,
+  heartbeats: vigilAt,
+  namespace: (moment) => namespaceAt(moment, { id: '' }),
   managers: (moment) => managersAt(moment, ownersAt(moment)),
 };
 

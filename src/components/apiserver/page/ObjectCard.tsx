@@ -20,6 +20,7 @@ const WhyShort = part(() => import('../../controllers/page/WhyShort'));
 const WhyDisk = part(async () => ({
   default: (await import('../../controllers/page/disks/DisksPanel')).WhyDisk,
 }));
+const WhyWaiting = part(() => import('../../controllers/page/services/WhyWaiting'));
 
 /** What stands in a column and says nothing. */
 const NOTHING = ['', '<none>', '<unset>', 'N/A'];
@@ -58,6 +59,7 @@ export default function ObjectCard({ id }: { id: string }) {
       />
       {WORKLOAD.test(id) && <WhyShort id={id} />}
       {hasDisk(object) && <WhyDisk id={id} />}
+      {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
