@@ -172,9 +172,9 @@ test.each([
 ])('with %j a claim gets its volume, and a stopped provisioner is named', (cluster, place) => {
   const rowsAt = run(cluster, [claim('data'), pod('a', 'data')]);
   expect(rowsAt(20).map(causesOf)).toEqual([`uses bound deletes ${place}`]);
-  expect(rowsAt(12, [[1, { do: 'crash', target: 'provisioner' }]])[0]?.claims).toMatchObject([
-    { cause: 'ordered', absent: 'provisioner' },
-  ]);
+  expect(
+    rowsAt(12, [[1, { do: 'crash', target: 'provisioner', signal: 'KILL' }]])[0]?.claims,
+  ).toMatchObject([{ cause: 'ordered', absent: 'provisioner' }]);
 });
 
 test('a pod on a second node is told where its disk is', () => {
