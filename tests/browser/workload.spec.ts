@@ -21,6 +21,7 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   await page.getByRole('option', { name: /StatefulSet db/ }).click();
   const claim = page.locator('[data-why=claimUnbound] li').last();
   await expect(claim).toContainText('no persistent volumes available');
+  await expect(page.getByRole('button', { name: 'Add a volume' })).toBeEnabled();
   await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
   await expect(page.locator('[data-deed=grow]')).toHaveAttribute('title', /statefulset\/db/);
   await expectAccessible(page);
