@@ -2,6 +2,8 @@ import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import {
+  disks,
+  disksPanel,
   jobs,
   jobsPicture,
   lanes,
@@ -43,6 +45,7 @@ export const PANELS = [
   board,
   picture,
   pipeline,
+  disksPanel,
   lanes,
   heartbeatsPanel,
   queuePicture,
@@ -68,6 +71,7 @@ export const FIGURES = [
   heartbeats,
   namespace,
   placement,
+  disks,
   owners,
   jobs,
   copies,
