@@ -7,7 +7,7 @@ import { Drawing } from '../../../../ui/Drawing';
 import { drawMarks } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../panel';
-import { area, layoutService } from './serviceLayout';
+import { area, layoutNone, layoutService } from './serviceLayout';
 import { texts } from './serviceTexts';
 import { Delete } from './WhyWaiting';
 
@@ -36,7 +36,8 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   const isNarrow = share < 160;
   const [type, small] = share >= 290 ? [20, 16] : share >= 210 ? [16, 14] : [14, 12];
   const room = area(2, 2, width - 4, isNarrow ? 440 : Math.max(200, size.height - LINES));
-  const marks = (service ? layoutService(service, room, { say, type, small, isNarrow }) : []).map(
+  const hand = { say, type, small, isNarrow };
+  const marks = (service ? layoutService(service, room, hand) : layoutNone(room, hand)).map(
     (mark) => (mark.is?.entity === clicked ? { ...mark, look: `${mark.look} lit` } : mark),
   );
   const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
@@ -72,19 +73,17 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
         )}
         <p>{service ? say.verdict(service) : say.empty}</p>
       </header>
-      {service && (
-        <div className="sheets live">
-          <Drawing
-            className="services-drawing"
-            caption={say.caption}
-            marks={{ width, height, marks }}
-            draw={drawMarks}
-            scale={1}
-            onSelect={pick}
-          />
-          <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
-        </div>
-      )}
+      <div className="sheets live">
+        <Drawing
+          className="services-drawing"
+          caption={say.caption}
+          marks={{ width, height, marks }}
+          draw={drawMarks}
+          scale={1}
+          onSelect={pick}
+        />
+        <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
+      </div>
       {side === 'own' && (
         <footer>
           {target ? (

@@ -219,6 +219,21 @@ export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[]
   ];
 }
 
+/** Before there is a Service: the places of what one will have. */
+export function layoutNone(room: Area, { say, small }: Hand): Mark[] {
+  const place = (i: number) =>
+    area(room.x + i * room.width * 0.36, room.y, room.width * 0.28, 4 * small);
+  const steps = [
+    [say.service, say.empty],
+    [say.pods, say.choosing],
+    [say.endpoints, say.list],
+  ] as const;
+  return steps.flatMap(([name, why], i) => [
+    ...(i > 0 ? [tie(`to ${i}`, place(i - 1), place(i), 'waiting')] : []),
+    sheet(`place ${i}`, 'vacant', place(i), why, [[name, small, 'middle quiet']]),
+  ]);
+}
+
 /** A label with a state beside it; null = there is no room for both. */
 function labelled(
   label: string,
