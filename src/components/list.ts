@@ -9,6 +9,7 @@ import { clientNames } from './client/names';
 import { clientSeen } from './client/observe';
 import type { ClientView } from './client/types';
 import { clientVerbs } from './client/verbs';
+import type { BorderView } from './cloud/inquiries';
 import { cloudNames } from './cloud/names';
 import { cloudSeen } from './cloud/observe';
 import type { CloudManagerView, ProviderView } from './cloud/types';
@@ -105,7 +106,7 @@ const LINES = [
     isIn: ({ kube }) => kube?.cloud !== undefined,
     seen: cloudSeen,
     part: async () => (await import('./cloud/part')).cloud,
-    answers: null,
+    answers: async () => (await import('./cloud/inquiries')).answers,
   },
   {
     isIn: ({ kube }) => kube?.storage !== undefined,
@@ -319,6 +320,7 @@ export type ViewObject =
   | ApiServerView
   | ProviderView
   | CloudManagerView
+  | BorderView
   | GateView
   | SchedulerView
   | PlacementView

@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
+import { cloud, cloudPanel } from './cloud/page/panels';
 import {
   disks,
   disksPanel,
@@ -48,6 +49,7 @@ export const PANELS = [
   disksPanel,
   lanes,
   heartbeatsPanel,
+  cloudPanel,
   queuePicture,
   managersPicture,
   stations,
@@ -69,6 +71,7 @@ export const FIGURES = [
   queue,
   managers,
   heartbeats,
+  cloud,
   namespace,
   placement,
   disks,
@@ -102,6 +105,8 @@ export const CARDS: Readonly<
   apiserver: () => import('./apiserver/page/ApiServerCard'),
   scheduler: () => import('./scheduler/page/SchedulerCard'),
   controllers: () => import('./controllers/page/ControllersCard'),
+  cloud: () => import('./cloud/page/CloudManagerCard'),
+  provider: () => import('./cloud/page/ProviderCard'),
   kubelet: () => import('./kubelet/page/KubeletCard'),
   kubectl: () => import('./kubectl/page/KubectlCard'),
   pod: object,

@@ -338,6 +338,39 @@ export const TERMS: readonly Term[] = [
     lesson: 'cloud',
   },
   {
+    name: { en: 'provider', ko: '클라우드 업체' },
+    does: {
+      en: 'rents out machines, networks and disks.',
+      ko: '머신과 네트워크, 디스크를 빌려줘요.',
+    },
+    lesson: 'cloud',
+  },
+  {
+    name: { en: 'route', ko: '라우트' },
+    does: {
+      en: 'tells a network which machine has a range of addresses.',
+      ko: '어느 주소 범위가 어느 머신에 있는지 네트워크에 알려 줘요.',
+    },
+    lesson: 'cloud',
+    topic: 'controllers',
+  },
+  {
+    name: { en: 'load balancer', ko: '로드밸런서' },
+    does: {
+      en: 'takes requests at one outside address and spreads them over the nodes.',
+      ko: '바깥 주소 하나로 요청을 받아 노드들에 나눠 줘요.',
+    },
+    lesson: 'cloud',
+  },
+  {
+    name: { en: 'CSI driver', ko: 'CSI 드라이버' },
+    does: {
+      en: 'is a storage vendor’s program that makes, attaches and mounts its disks.',
+      ko: '디스크를 만들고 붙이고 마운트하는 스토리지 업체의 프로그램이에요.',
+    },
+    lesson: 'cloud',
+  },
+  {
     name: { en: 'token', ko: '토큰' },
     does: {
       en: 'is a secret word that proves who asks.',

@@ -60,7 +60,7 @@ export const PATH: readonly Chapter[] = [
       en: 'Telling silence from death takes time.',
       ko: '조용한 것과 죽은 것을 가리는 데는 시간이 걸려요.',
     },
-    lessons: ['node-dies', 'one-binary'],
+    lessons: ['node-dies', 'one-binary', 'cloud'],
   },
   {
     name: { en: 'The gate and the memory', ko: '관문과 기억' },

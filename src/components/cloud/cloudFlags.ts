@@ -8,7 +8,7 @@ import type { CloudSpec } from './types';
 
 /** What a starting cloud-controller-manager makes of its command line (k8s.io/cloud-provider, options and names). */
 
-const OWN = {
+export const OWN = {
   'configure-cloud-routes': { read: truth, usual: 'true' },
   'route-reconciliation-period': { read: period, usual: '10s' },
   'cluster-cidr': { read: (text: string) => text.trim(), usual: '' },

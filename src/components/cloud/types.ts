@@ -128,6 +128,12 @@ export interface Calls {
 }
 export type CallName = keyof Calls;
 
+export function wareOf(call: CallName): Ware {
+  if (call.includes('Instance')) return 'machines';
+  if (call.includes('Route')) return 'routes';
+  return call.includes('Volume') ? 'volumes' : 'loadBalancers';
+}
+
 interface Topic {
   readonly call: CallName;
   /** A node, the key of a Service, or a volume; '' = all routes. */

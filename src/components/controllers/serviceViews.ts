@@ -88,7 +88,7 @@ interface Balancer {
 /** Rows that are sent, and rows that every drawing has room for. */
 const [MOST, FEW] = [24, 3];
 
-function every<O extends KubeObject>(run: Run, kind: O['kind'], namespace?: string): O[] {
+export function every<O extends KubeObject>(run: Run, kind: O['kind'], namespace?: string): O[] {
   return run.objects.filter(
     (one): one is O =>
       one.kind === kind && (namespace === undefined || one.metadata.namespace === namespace),
@@ -226,7 +226,7 @@ function causeOf(
   return [living.some((pod) => isListed(pod, false)) ? 'notReady' : 'noAddress'];
 }
 
-function balancerOf(run: Run, service: Service): Balancer {
+export function balancerOf(run: Run, service: Service): Balancer {
   const [ingress] = service.status?.loadBalancer?.ingress ?? [];
   const address = ingress?.ip ?? ingress?.hostname ?? '';
   // Each new try says that it begins: the refusal stands until one has succeeded.

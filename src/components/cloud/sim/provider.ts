@@ -13,7 +13,7 @@ import {
   PROVIDER,
   type ProviderState,
   type Terms,
-  type Ware,
+  wareOf,
 } from '../types';
 
 /** The provider: nobody's in particular, so its times and the words of its errors are our own. */
@@ -110,12 +110,6 @@ function scrap(turn: ProviderTurn, name: string): void {
     routes: routes.map((one) => (one.targetNode === name ? { ...one, blackhole: true } : one)),
     volumes: volumes.map((one) => (one.attachedTo === name ? { ...one, attachedTo: '' } : one)),
   });
-}
-
-function wareOf(call: CallName): Ware {
-  if (call.includes('Instance')) return 'machines';
-  if (call.includes('Route')) return 'routes';
-  return call.includes('Volume') ? 'volumes' : 'loadBalancers';
 }
 
 function accept(turn: ProviderTurn, asked: CloudCall): void {

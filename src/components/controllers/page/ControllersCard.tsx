@@ -3,18 +3,29 @@ import { Fields, ProcessCard } from '../../../ui/card';
 import { printDuration } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import type { ControllerView } from '../types';
-import { ManagerOptions } from './ManagerOptions';
+import { ManagerOptions, type OwnFlags } from './ManagerOptions';
 
 /** The queues of a kube-controller-manager, and how old what it knows is. */
 export default function ControllersCard({ id }: { id: string }) {
+  return <ManagerCard id={id} kind="controllers" lease="kube-controller-manager" />;
+}
+
+/** The cloud-controller-manager is made of the same machinery. */
+export function ManagerCard(props: {
+  readonly id: string;
+  readonly kind: 'controllers' | 'cloud';
+  readonly lease: string;
+  readonly flags?: OwnFlags;
+}) {
+  const { id, kind, flags } = props;
   const words = controllersTexts[useOrreryState(({ view }) => view.lang)];
   const now = useOrreryState(({ instant }) => instant.at);
-  const lease = useObject('lease/kube-system/kube-controller-manager');
+  const lease = useObject(`lease/kube-system/${props.lease}`);
   const holder = lease?.facts.find(({ name }) => name === 'Holder')?.value ?? '';
   return (
     <ProcessCard
       id={id}
-      kind="controllers"
+      kind={kind}
       sentence={({ isLeading }) => (isLeading ? words.leads : words.standsBy)}
     >
       {({ controllers, caches, ...manager }) => (
@@ -24,7 +35,7 @@ export default function ControllersCard({ id }: { id: string }) {
               <Fields isWide rows={[{ name: words.holder, value: holder }]} />
             </section>
           )}
-          <ManagerOptions {...manager} />
+          <ManagerOptions {...manager} flags={flags} />
           {controllers.length > 0 && (
             <section>
               <h3 id="queues">{words.queues}</h3>

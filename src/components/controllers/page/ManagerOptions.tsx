@@ -6,12 +6,19 @@ import { MANAGER_FLAGS, type ManagerFlag } from '../flagNames';
 import { usualOf } from '../managerFlags';
 import type { ControllersView } from '../types';
 
+/** Of another manager: all that it has, and what is to be said of those that this one lacks. */
+export interface OwnFlags {
+  readonly names: readonly string[];
+  readonly about: Readonly<Record<string, Described>>;
+}
+
 /** The command line of one copy, on its card. */
 export function ManagerOptions({
   name,
   line,
   failure,
-}: Pick<ControllersView, 'name' | 'line' | 'failure'>) {
+  flags,
+}: Pick<ControllersView, 'name' | 'line' | 'failure'> & { flags: OwnFlags | undefined }) {
   const release = useOrreryState(({ run }) => run?.input.scenario.cluster.kube?.release);
   if (release === undefined) return null;
   const about = (flag: ManagerFlag): Described => ({
@@ -23,7 +30,12 @@ export function ManagerOptions({
     <>
       <Failure why={failure} />
       <div key={name} className="server-settings">
-        <FlagOptions target={name} line={line} names={MANAGER_FLAGS} about={about} />
+        <FlagOptions
+          target={name}
+          line={line}
+          names={flags?.names ?? MANAGER_FLAGS}
+          about={(flag) => flags?.about[flag] ?? about(flag as ManagerFlag)}
+        />
       </div>
     </>
   );

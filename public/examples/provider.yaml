@@ -1,0 +1,40 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: provider
+  title: { en: A cloud provider, ko: 클라우드 업체 }
+  summary:
+    en: Machines, routes, a load balancer and disks, and a provider that you can make slow, stingy or silent.
+    ko: 머신과 라우트, 로드밸런서, 디스크가 있어요. 업체를 느리게 하거나 장애를 일으켜 보세요.
+  topic: controllers
+until: 180s
+rate: 2
+poster: 32s
+panels: [cloud]
+cluster:
+  etcd: { members: 1 }
+  nodes:
+    - { name: node-a, zone: a }
+    - { name: node-b, zone: b }
+    - { name: node-c, zone: c }
+  cloud: {}
+  storage: csi
+objects:
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: { name: db }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: db } }
+      volumeClaimTemplates:
+        - metadata: { name: data }
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      template:
+        metadata: { labels: { app: db } }
+        spec:
+          containers:
+            - { name: db, image: "redis:7", volumeMounts: [{ name: data, mountPath: /data }] }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: db }
+    spec: { type: LoadBalancer, selector: { app: db }, ports: [{ port: 6379 }] }

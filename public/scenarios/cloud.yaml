@@ -1,0 +1,231 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: cloud
+  title: { en: The cloud side, ko: 클라우드 쪽의 일 }
+  summary: &takeaway
+    en: The cloud-controller-manager keeps nodes and cloud in step. A machine unknown there loses its node.
+    ko: cloud-controller-manager는 노드를 클라우드와 맞춰요. 그쪽에 없는 머신의 노드는 지워져요.
+  question:
+    en: The machine runs. Who deleted its node?
+    ko: 머신은 도는데 누가 노드를 지웠을까요?
+  topic: controllers
+  level: 2
+  minutes: 4
+seed: 42
+until: 122s
+rate: 4
+cluster:
+  etcd: { members: 1 }
+  nodes:
+    - { name: node-1, zone: a }
+    - { name: node-2, zone: b, later: true }
+    - { name: node-3, zone: c, later: true, readyAfter: 12s }
+  storage: { driver: csi, volumeBindingMode: Immediate }
+  # Single copies need no election, and its renewals would be most of the run.
+  cloud: { flags: { leader-elect: "false" } }
+  controllers: { flags: { leader-elect: "false" } }
+  scheduler: { leaderElection: { leaderElect: false } }
+timeline:
+  - { at: 15s, name: second, do: machine, target: node-2, to: start }
+  - at: 24s
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Service
+        metadata: { name: shop }
+        spec: { type: LoadBalancer, selector: { app: shop }, ports: [{ port: 80 }] }
+  - at: 28s
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: { name: data }
+        spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+  - { at: 33s, name: third, do: machine, target: node-3, to: start }
+  - { at: 38s, name: hidden, do: cloud, rights: { machines: hidden } }
+  - { at: 45s, name: granted, do: cloud, rights: { machines: granted } }
+  - { at: 45s, do: machine, target: node-3, to: stop }
+  - { at: 46s, name: again, do: machine, target: node-3, to: start }
+moments:
+  joined: { when: { path: objects.nodes.node-2.metadata.name, equals: node-2 } }
+  known: { when: { event: { type: nodeInitialized, where: { node: node-2 } } } }
+  routed: { when: { event: { type: CloudReply, where: { call: CreateRoute, about: node-2 } } } }
+  wanted: { when: { path: objects.services.default/shop.metadata.name, equals: shop } }
+  ensured: { when: { event: { type: balancerEnsured } } }
+  claimed:
+    {
+      when:
+        { path: &claim objects.persistentvolumeclaims.default/data.status.phase, equals: Pending },
+    }
+  bound: { when: { path: *claim, equals: Bound } }
+  found:
+    {
+      when:
+        {
+          event: &exists { type: CloudReply, where: { call: InstanceExists, about: node-3 } },
+          after: third,
+        },
+    }
+  denied: { when: { event: *exists, after: hidden } }
+  back:
+    {
+      when:
+        {
+          path: &ready objects.nodes.node-3.status.conditions.Ready.status,
+          equals: "True",
+          after: again,
+        },
+    }
+poster: { moment: bound }
+expect:
+  - { at: 44s, path: &deleted events.reasons.DeletingNode.count, equals: 1 }
+  - { at: 44s, path: cloud.machines.node-3.state, equals: running }
+  - { path: *deleted, equals: 1 }
+  - { path: *ready, equals: "True" }
+  - { path: cloud.routes.length, equals: 3 }
+  - { path: cloud.loadBalancers.shop.hosts.length, equals: 3 }
+figure: cloud
+lesson:
+  - stop: 14s
+    show: [machines]
+    clauses:
+      - en: A node’s machine is rented from a provider, behind the dashed border.
+        ko: 노드의 머신은 점선 너머 클라우드 업체에서 빌려요.
+      - en: The provider’s own cloud-controller-manager speaks with it.
+        ko: 업체가 만든 cloud-controller-manager가 그쪽과 이야기해요.
+    noteRef: L5
+  - stop: { moment: known, plus: 50ms }
+    show: [machines, call]
+    fly:
+      - { type: CloudCall, label: InstanceMetadata node-2 }
+      - { type: CloudReply, label: "InstanceMetadata node-2: ok" }
+    clauses:
+      - en: node-2 joins.
+        ko: node-2가 들어와요.
+        when: { moment: joined }
+      - en: The node controller asks which machine it is, and writes that on the node.
+        ko: 노드 컨트롤러가 어떤 머신인지 묻고 노드에 적어요.
+        when: { moment: known, plus: 50ms }
+    noteRef: L1
+  - stop: { moment: routed }
+    show: [machines, routes, call]
+    fly:
+      - { type: CloudCall, label: CreateRoute node-2 }
+      - { type: CloudReply, label: "CreateRoute node-2: ok" }
+    clauses:
+      - en: Its pods will have addresses of their own.
+        ko: 이 노드의 파드는 자기 주소를 따로 받아요.
+        when: 17s
+      - en: The route controller orders a route that leads there.
+        ko: 라우트 컨트롤러가 그리로 가는 길을 주문해요.
+        when: { moment: routed }
+    noteRef: L2
+  - stop: { moment: ensured, plus: 100ms }
+    show: [machines, routes, loadBalancers, call]
+    fly:
+      - { type: CloudCall, label: EnsureLoadBalancer default/shop }
+      - { type: CloudReply, label: "EnsureLoadBalancer default/shop: 203.0.113.10" }
+    clauses:
+      - en: The Service `shop` wants an outside address.
+        ko: 서비스 `shop`이 바깥 주소를 원해요.
+        when: { moment: wanted }
+      - en: The service controller orders a load balancer.
+        ko: 서비스 컨트롤러가 로드밸런서를 주문해요.
+        when: { moment: ensured, plus: 100ms }
+    noteRef: L3
+  - stop: { moment: bound }
+    show: [machines, routes, loadBalancers, volumes, call]
+    fly: [{ type: CloudCall, from: provisioner }, { type: CloudReply, to: provisioner }]
+    clauses:
+      - en: A volume controller once ordered disks.
+        ko: 디스크는 예전에 볼륨 컨트롤러가 주문했어요.
+        when: { moment: claimed }
+      - en: Today a separate program does, the CSI driver.
+        ko: 지금은 별도 프로그램인 CSI 드라이버가 해요.
+        when: { moment: bound }
+    noteRef: L4
+  - stop: { moment: found }
+    show: [machines, call]
+    fly:
+      - &ask { type: CloudCall, label: InstanceExists node-3 }
+      - { type: CloudReply, label: "InstanceExists node-3: true" }
+    clauses:
+      - en: node-3 joins, and is not ready yet.
+        ko: node-3이 들어왔지만 아직 준비되지 않았어요.
+        when: 33500ms
+      - en: So the provider is asked, again and again, whether it exists.
+        ko: 그래서 그 머신이 있는지 업체에 계속 물어봐요.
+        when: { moment: found }
+    noteRef: L1
+  - stop: { moment: denied }
+    fly: [*ask, { type: CloudReply, label: "InstanceExists node-3: false" }]
+    clauses:
+      - en: The cluster’s account loses the right to see machines.
+        ko: 클러스터의 계정이 머신을 볼 권한을 잃어요.
+        when: { moment: hidden }
+      - en: Now the answer is “no such machine”.
+        ko: 이제 답은 “그런 머신은 없다”예요.
+        when: { moment: denied }
+    noteRef: L1
+    ask:
+      kind: choice
+      at: machines
+      question: { en: What happens to node-3?, ko: node-3은 어떻게 될까요? }
+      reveal: 44s
+      options:
+        - text: { en: It is asked about again, ko: 다시 물어봐요 }
+          if: { at: reveal, path: *deleted, equals: 0 }
+          because:
+            en: After an error it would be. “No” is an answer.
+            ko: 오류면 다시 물어요. “없다”는 답이에요.
+        - text: { en: It is deleted, ko: 지워져요 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+  - stop: 44s
+    answers: true
+    show: [machines, call, event]
+    clauses:
+      - en: The answer is believed, and the node is deleted at once.
+        ko: 그 답을 믿고 노드를 바로 지워요.
+        when: { moment: denied, plus: 500ms }
+      - en: Its machine runs on.
+        ko: 머신은 계속 돌고 있어요.
+        when: 44s
+    noteRef: L1
+  - stop: { moment: back }
+    show: [machines, call]
+    through: [45500ms]
+    clauses:
+      - en: With the right granted and the machine restarted, node-3 joins again.
+        ko: 권한을 주고 머신을 다시 켜면 node-3이 새로 들어와요.
+        when: 52s
+      - en: This time it stays.
+        ko: 이번에는 남아요.
+        when: { moment: back }
+    noteRef: L1
+closing:
+  takeaway: *takeaway
+  note: L4
+  card:
+    en: That code was built into kube-controller-manager and the kubelet. Today it is the vendor’s CSI driver.
+    ko: 그 코드는 kube-controller-manager와 kubelet에 들어 있었어요. 지금은 업체의 CSI 드라이버가 맡아요.
+  challenge:
+    en: Delete the machine of a ready node. Who notices, and when? And what if the answer had been an error?
+    ko: 준비된 노드의 머신을 지워 보세요. 누가 언제 알아챌까요? 답이 오류였다면 어땠을까요?
+  deeds:
+    - label: { en: Delete node-2’s machine, ko: node-2의 머신 지우기 }
+      at: 60s
+      after: 60s
+      rests: true
+      because:
+        en: Nobody asks about a ready node. Only when it has been silent for the grace period is the provider asked, and the node deleted.
+        ko: 준비된 노드는 묻지 않아요. 유예 시간 내내 조용해야 업체에 묻고, 그제야 노드를 지워요.
+      actions: [{ do: machine, target: node-2, to: delete }]
+    - label: { en: Answer with an error, ko: 되돌아가서 오류로 답하기 }
+      at: 39s
+      after: 5s
+      rests: true
+      because:
+        en: node-3 stays. An error says nothing about the machine, so it is asked about again.
+        ko: node-3은 남아요. 오류는 머신에 대해 아무것도 알려 주지 않으니 다시 물어봐요.
+      actions: [{ do: cloud, rights: { machines: denied } }]

@@ -1,0 +1,412 @@
+import { type Area, fitted, type Mark, printed, widthOf, word } from '../../../ui/marks';
+import {
+  area,
+  type Line,
+  line,
+  sheet,
+  within,
+} from '../../controllers/page/services/serviceLayout';
+import type { FlightView } from '../../network/types';
+import type { Band, BorderView, State, Thing } from '../inquiries';
+import { type CallName, PROVIDER, wareOf } from '../types';
+import type { Words } from './cloudTexts';
+
+/** A band for each ware: an object on the left, what stands for it on the right, and between them who asks. */
+
+interface Paper {
+  readonly width: number;
+  readonly height: number;
+  readonly type: number;
+  /** It grows longer before its rows grow too low. */
+  readonly scrolls: boolean;
+}
+
+interface Sight {
+  readonly view: BorderView;
+  readonly at: number;
+  /** Messages that a lesson follows. */
+  readonly flights: readonly FlightView[];
+  readonly show: ReadonlySet<string>;
+  readonly say: Words;
+}
+
+interface Setting extends Paper, Sight, ReturnType<typeof columnsOf> {
+  readonly small: number;
+}
+
+/** `absent` and `lost` are places at which there is nothing. */
+const TONES = {
+  ready: 'well',
+  uninitialized: 'due',
+  notReady: 'ill',
+  off: 'ill',
+  unregistered: 'absent',
+  deleted: 'lost',
+  running: 'well',
+  unseen: 'well',
+  shutdown: 'ill',
+  scrapped: 'lost',
+  noMachine: 'absent',
+  range: 'well',
+  unrouted: 'ill',
+  noRange: 'absent',
+  route: 'well',
+  blackhole: 'ill',
+  noRoute: 'absent',
+  served: 'well',
+  pending: 'due',
+  refused: 'ill',
+  going: 'due',
+  noService: 'lost',
+  balancer: 'well',
+  noBalancer: 'absent',
+  bound: 'well',
+  unbound: 'due',
+  noClaim: 'absent',
+  attached: 'well',
+  free: 'well',
+  noVolume: 'absent',
+} as const satisfies Record<State, string>;
+const LOOKS = {
+  well: ['leaf', 'quiet'],
+  due: ['leaf due', ''],
+  ill: ['leaf ailing', 'strong no'],
+  absent: ['vacant', 'quiet'],
+  lost: ['vacant denied', 'strong no'],
+} as const;
+
+export function exists({ state }: Thing): boolean {
+  return TONES[state] !== 'absent' && TONES[state] !== 'lost';
+}
+
+const SECOND = 1_000_000;
+/** How long an answer is drawn as new, and an answer or an Event counts as news. */
+const [FRESH, NEWS, EVENT] = [2 * SECOND, 6 * SECOND, 20 * SECOND];
+
+/** On narrow paper a call is written under whoever makes it, not beside. */
+function columnsOf(width: number) {
+  const isNarrow = width < 760;
+  const side = width * (isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
+  const pad = width * (isNarrow ? 0.014 : 0.016);
+  const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
+  const border = outside - pad;
+  const keeper = side + pad;
+  const keeperEnd = isNarrow ? border - pad : keeper + width * 0.19;
+  return { isNarrow, side, pad, outside, border, keeper, keeperEnd };
+}
+
+export function borderLayout(sight: Sight, paper: Paper) {
+  const { view, show, at } = sight;
+  const { width, type, scrolls } = paper;
+  const small = Math.max(12, type - 3);
+  const setting = { ...sight, ...paper, ...columnsOf(width), small };
+  const bands = view.bands.filter(({ ware }) => show.has(ware));
+  const news = show.has('event') && view.news && at - view.news.at < EVENT ? view.news.text : '';
+  const foot = printed(news, area(0, 0, width, small * 4), small, small * 1.3, 'mono no');
+  const [title, head, gap] = [type * 2.1, small * 1.5, small * 0.6];
+  const below = news ? foot.height + gap : 0;
+  const free = paper.height - 4 - title - below - bands.length * (head + gap);
+  // A band with more than so many pairs has cells instead of rows.
+  const slotsOf = (most: number) =>
+    bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(2, pairs.length)));
+  const pitchOf = (most: number) => free / slotsOf(most).reduce((sum, one) => sum + one, 0);
+  const most = [8, 6, 4].find((one) => pitchOf(one) >= small * 1.7) ?? (scrolls ? 4 : 3);
+  const pitch = Math.max(scrolls ? small * 1.85 : 0, Math.min(type * 4.4, pitchOf(most)));
+  let y = title;
+  const lanes = slotsOf(most).map((slots) => {
+    const lane = area(0, y + head, width, slots * pitch);
+    y += head + lane.height + gap;
+    return lane;
+  });
+  const own = lanes[bands.findLastIndex(({ ware }) => ware !== 'volumes')];
+  const marks = [
+    ...frames(setting, title, y, own ? own.y + own.height + gap / 2 : title),
+    ...bands.flatMap((band, i) => {
+      const lane = lanes[i] ?? area(0, 0, 0, 0);
+      const isLowest = i === bands.length - 1;
+      return within(band.ware, [
+        ...headings(setting, band, { ...lane, y: lane.y - head, height: head }),
+        ...shelves(setting, band, lane, band.pairs.length > most),
+        ...keeperOf(setting, band, lane, head),
+        ...(show.has('calls') || (show.has('call') && isLowest) ? wire(setting, band, lane) : []),
+      ]);
+    }),
+    ...(news
+      ? [
+          {
+            ...sheet('event', 'plain', area(0, y + gap, width, foot.height), sight.say.event, []),
+            words: foot.words,
+            layer: 'event',
+          },
+        ]
+      : []),
+  ];
+  const top = scrolls ? 2 : (paper.height - y - below) / 2;
+  return {
+    width,
+    height: y + below + 4,
+    marks: marks.map((one): Mark => ({ ...one, y: one.y + top })),
+  };
+}
+
+function frames(setting: Setting, title: number, bottom: number, managerEnd: number): Mark[] {
+  const { view, say, type, small, width, side, border, outside, keeper, keeperEnd } = setting;
+  const { outage, latency } = view.terms;
+  const y = title / 2;
+  const fault = outage ? say.outage : latency >= SECOND ? say.slow(latency / SECOND) : [];
+  const heading = (texts: readonly string[], x: number, room: number, look = '') =>
+    fitted(texts, [type, small, small - 2, 12], room, { x, y, look: `strong ${look}` });
+  const span = keeperEnd - keeper;
+  return [
+    {
+      ...sheet('cluster', 'plain', area(0, 0, side, title), say.cluster[1], []),
+      words: heading([say.cluster[0]], 0, side),
+    },
+    {
+      ...sheet(
+        view.manager ? `cloud/${view.manager}` : 'no manager',
+        view.isLed ? 'leaf' : 'vacant',
+        area(keeper, 0, span, managerEnd),
+        view.isLed ? say.manager : say.noManager,
+        [],
+      ),
+      words: heading(
+        ['cloud-controller-manager', 'cloud-contr.-manager'],
+        span / 2,
+        span + 4,
+        `middle ${view.isLed ? '' : 'no'}`,
+      ),
+    },
+    {
+      ...sheet(
+        PROVIDER,
+        outage ? 'border out' : 'border',
+        area(border, 0, width - 1 - border, bottom),
+        outage ? say.outageWhy : say.providerWhy,
+        [],
+      ),
+      words: heading(
+        fault.length > 0 ? [`${say.provider}: ${fault[0]}`, ...fault] : [say.provider],
+        outside - border,
+        side - 4,
+        fault.length > 0 ? 'no' : '',
+      ),
+    },
+  ];
+}
+
+function shelfOf({ side, outside, isNarrow, pad }: Setting, lane: Area, which: number): Area {
+  return which === 0
+    ? { ...lane, x: 1, width: side - 1 }
+    : { ...lane, x: outside, width: side - (isNarrow ? 2 * pad : 0) };
+}
+
+/** The right one also says on what terms the account has that ware. */
+function headings(setting: Setting, { ware, pairs }: Band, lane: Area): Mark[] {
+  const { view, say, small } = setting;
+  const right = view.terms.rights[ware] ?? 'granted';
+  const quota = ware === 'machines' ? null : (view.terms.quota[ware] ?? null);
+  return say.wares[ware].map(([name, why], which) => {
+    const at = shelfOf(setting, lane, which);
+    const count = pairs.filter((pair) => pair[which] && exists(pair[which])).length;
+    const [because = '', ...limits] =
+      which === 0
+        ? []
+        : right !== 'granted'
+          ? say[right]
+          : quota === null
+            ? []
+            : say.quota(count, quota);
+    const counted = count > 4 ? `${name} · ${count}` : name;
+    const texts = limits.length > 0 ? [...limits.map((one) => `${name}: ${one}`), ...limits] : [];
+    const look = limits.length > 0 ? 'strong no' : 'quiet';
+    return {
+      ...sheet(`${ware} ${which}`, 'plain', at, `${why} ${because}`.trim(), []),
+      words: fitted([...texts, counted, name], [small, Math.max(12, small - 2)], at.width + 4, {
+        x: 0,
+        y: at.height / 2,
+        look,
+      }),
+    };
+  });
+}
+
+function shelves(setting: Setting, { ware, pairs }: Band, lane: Area, isMany: boolean): Mark[] {
+  const { say, type, small } = setting;
+  if (pairs.length === 0)
+    return [0, 1].map((which) => {
+      const at = {
+        ...shelfOf(setting, lane, which),
+        height: Math.min(lane.height, type * 4.4) - 4,
+      };
+      const none: Line = [say.none, small, 'middle quiet'];
+      return sheet(`no ${ware} ${which}`, 'vacant', at, say.noneWhy[ware], [none]);
+    });
+  const { width } = shelfOf(setting, lane, 1);
+  const room = (size: number) => Math.floor(width / size) * Math.floor(lane.height / size);
+  const cell = [36, 28, 22, 18, 15, 12].find((size) => room(size) >= pairs.length) ?? 10;
+  const columns = Math.floor(width / cell);
+  // The heading counts them all; where not all have room, those that are well give way.
+  const isWell = (pair: readonly Thing[]) => pair.every(({ state }) => TONES[state] === 'well');
+  const drawn =
+    isMany && pairs.length > room(cell)
+      ? pairs.toSorted((a, b) => Number(isWell(a)) - Number(isWell(b))).slice(0, room(cell))
+      : pairs;
+  const pitch = Math.min(lane.height / pairs.length, type * 4.4);
+  return drawn.flatMap((pair, i) =>
+    pair.map((one, which) => {
+      const shelf = shelfOf(setting, lane, which);
+      const at = isMany
+        ? area(
+            shelf.x + (i % columns) * cell,
+            lane.y + Math.floor(i / columns) * cell,
+            cell - 3,
+            cell - 3,
+          )
+        : { ...shelf, y: lane.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
+      const [why = '', ...states] = say.states[one.state](one.name, ...one.facts);
+      const lines = isMany ? [] : linesOf(setting, one, states, at);
+      return sheet(one.id, LOOKS[TONES[one.state]][0], at, why, lines);
+    }),
+  );
+}
+
+/** A provisioner names a volume by its claim's uid, of which a few digits tell it from the others. */
+function shortName(name: string): string {
+  return name.replace(/^default\//, '').replace(/^(pvc-[\da-f]{4})[-\da-f]{32}$/, '$1…');
+}
+
+/** Name and state in two lines, or in one, or whichever of them tells more. */
+function linesOf(
+  { type, small }: Setting,
+  one: Thing,
+  states: readonly string[],
+  at: Area,
+): Line[] {
+  const tone = TONES[one.state];
+  const ink = LOOKS[tone][1];
+  const isTall = at.height >= (type + small) * 1.36;
+  const size = isTall || at.height >= type * 1.5 ? type : small;
+  const inner = at.width - (size > 16 ? 32 : 16);
+  const fitting = (room: number, of: number) => states.find((text) => widthOf(text, of) <= room);
+  const last = states.at(-1) ?? '';
+  if (tone === 'absent') return [[fitting(inner, small) ?? last, small, 'middle quiet']];
+  const name = shortName(one.state === 'balancer' ? (one.facts[0] ?? '') : one.name);
+  const look = [tone === 'lost' ? 'mono quiet' : 'mono strong', 'strong'].find(
+    (style) => widthOf(name, size, style) <= inner,
+  );
+  const own: Line = look ? [name, size, look] : [name, small, ''];
+  if (isTall) return [own, [fitting(inner, small) ?? last, small, ink]];
+  for (const of of [size, small]) {
+    const aside = fitting(inner - widthOf(name, of, 'mono') - 6, of);
+    if (aside) return [[name, of, look ?? '', aside, ink]];
+  }
+  const isRange = one.state === 'range' || one.state === 'route';
+  return isRange ? [[last, small, '']] : [own];
+}
+
+function keeperOf(setting: Setting, band: Band, lane: Area, head: number): Mark[] {
+  const { say, type, small, side, pad, keeper, keeperEnd, isNarrow } = setting;
+  const { driver } = setting.view;
+  const { ware, isKept } = band;
+  const [name, why] = ware === 'volumes' ? say.drivers[driver] : say.keepers[ware];
+  const inset = isNarrow ? 4 : pad * 0.7;
+  const height = isNarrow ? head + 1 : Math.min(lane.height - 4, type * 2.6);
+  const y = isNarrow ? lane.y - head : middleOf(setting, lane) - height / 2;
+  const at = area(keeper + inset, y, keeperEnd - keeper - 2 * inset, height);
+  const label = isKept || (ware === 'volumes' && driver === 'nobody') ? why : `${why} ${say.idle}`;
+  return [
+    ...(isNarrow ? [] : [line(`tie ${ware}`, area(side, y + height / 2, at.x - side, 0))]),
+    {
+      ...sheet(`keeper ${ware}`, isKept ? 'working' : 'vacant', at, label, []),
+      words: fitted([name], [isNarrow ? small : type, small, 12], at.width - 4, {
+        x: at.width / 2,
+        y: height / 2,
+        look: isKept ? 'middle strong' : 'middle quiet',
+      }),
+    },
+  ];
+}
+
+function middleOf({ type, isNarrow }: Setting, lane: Area): number {
+  return lane.y + (isNarrow ? Math.min(lane.height, type * 6) : lane.height - 4) / 2;
+}
+
+/** What is on the wire, and how far call and answer have come, from 0 to 1. */
+function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
+  for (const { type, label, reject, sentAt, dueAt } of flights) {
+    const [, call = '', about = '', said = ''] = /^(\w+) ?([^:]*)(?:: (.*))?$/.exec(label) ?? [];
+    if (!type.startsWith('Cloud') || wareOf(call as CallName) !== ware) continue;
+    const way = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
+    const [out, back] = type === 'CloudCall' ? [way, 0] : [1, way];
+    return { call, about, said, out, back, isRefusal: reject === true, age: 0, isLost: false };
+  }
+  if (last === null) return null;
+  const { call, about, answer, isLost } = last;
+  const age = at - (answer?.at ?? last.at);
+  if (!show.has('calls') && (age > NEWS || call === 'ListRoutes')) return null;
+  const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
+  return { call, about, said, out: isLost ? 0.6 : 1, back: answer ? 1 : 0, isRefusal, age, isLost };
+}
+
+/** The call goes out above, the answer comes back below. Both stay until the next. */
+function wire(setting: Setting, band: Band, lane: Area): Mark[] {
+  const { say, show, type, small, pad, keeper, keeperEnd, border, outside, isNarrow } = setting;
+  const talk = talkOf(setting, band);
+  if (talk === null) return [];
+  const { call, said, out, back, isRefusal, isLost, age } = talk;
+  const about = shortName(talk.about);
+  const isPast = show.has('calls') && back === 1 && age > FRESH;
+  const [near, far] = [isNarrow ? keeper + 6 : keeperEnd - pad * 0.7, outside - 1];
+  const [y, apart] = [middleOf(setting, lane), isNarrow ? 4 : type * 0.35];
+  const left = isNarrow ? keeper : keeperEnd;
+  const room = (isNarrow ? keeperEnd : border) - left;
+  const gloss = say.glosses[`${call} ${said}`];
+  const seconds = Math.floor(age / SECOND);
+  const why = [
+    `${call} ${about}`.trim() + (back > 0 ? `: ${said}.` : '.'),
+    say.calls[call as CallName],
+    isLost ? say.lost[1] : back === 0 ? say.waiting(seconds)[1] : '',
+    isPast ? say.ago(seconds) : '',
+  ].join(' ');
+  function arrow(key: string, from: number, to: number, level: number, look: string): Mark[] {
+    const barb = Math.sign(from - to) * type * 0.45;
+    return [
+      area(from, level, to - from, 0),
+      area(to, level, barb, barb / 2),
+      area(to, level, barb, -barb / 2),
+    ].map((at, i) => ({
+      ...line(`${key} ${band.ware} ${i}`, at, `crossing ${isPast ? 'past' : look}`),
+      span: [0, 0.01],
+    }));
+  }
+  function label(key: string, texts: readonly string[], top: number, look: string): Mark {
+    const at = area(left, top, room, small * 1.5);
+    const place = { x: room / 2, y: at.height / 2, look: `middle ${look}` };
+    const sizes = [small, Math.max(12, small - 2)];
+    const [fit] = fitted(texts, sizes, room - 6, place);
+    const cut = `${texts.at(-1)?.slice(0, Math.floor(room / widthOf('n', 12)) - 3)}…`;
+    return {
+      ...sheet(`${key} ${band.ware}`, 'plain', at, why.trim(), []),
+      words: [fit ?? word(cut, place.x, place.y, 12, place.look)],
+      span: [0, 0.01],
+    };
+  }
+  const ink = isPast ? 'quiet' : 'strong own';
+  const answer = isRefusal
+    ? [said, said.replace(/[:(].*/, '')]
+    : [...(gloss ? [`${said}: ${gloss}`] : []), said];
+  const silence = isLost ? say.lost[0] : show.has('calls') ? say.waiting(seconds)[0] : '';
+  return [
+    ...arrow('call', near, near + Math.max(1, (far - near) * out), y - apart, ''),
+    label('call', [`${call} ${about}`.trim(), call], y - apart - small * 1.6, ink),
+    ...(back > 0
+      ? [
+          ...arrow('answer', far, far - (far - near) * back, y + apart, isRefusal ? 'refusal' : ''),
+          label('answer', answer, y + apart + small * 0.1, isRefusal ? 'no' : ink),
+        ]
+      : silence
+        ? [label('silence', [silence], y, isLost ? 'no' : 'quiet')]
+        : []),
+  ];
+}
