@@ -87,16 +87,16 @@ expect:
   - { path: cloud.loadBalancers.shop.hosts.length, equals: 3 }
 figure: cloud
 lesson:
-  - stop: 14s
-    show: [machines]
+  - stop: 5s
+    show: [machines, call]
     clauses:
       - en: A node’s machine is rented from a provider, behind the dashed border.
-        ko: 노드의 머신은 점선 너머 클라우드 업체에서 빌려요.
-      - en: The provider’s own cloud-controller-manager speaks with it.
-        ko: 업체가 만든 cloud-controller-manager가 그쪽과 이야기해요.
+        ko: 머신은 점선 너머 클라우드 업체의 것이에요.
+      - en: The cloud-controller-manager, written by that provider, speaks with it.
+        ko: 업체가 만든 cloud-controller-manager가 둘을 이어요.
     noteRef: L5
-  - stop: { moment: known, plus: 50ms }
-    show: [machines, call]
+  - from: 14s
+    stop: { moment: known, plus: 50ms }
     fly:
       - { type: CloudCall, label: InstanceMetadata node-2 }
       - { type: CloudReply, label: "InstanceMetadata node-2: ok" }
@@ -161,7 +161,7 @@ lesson:
   - stop: { moment: denied }
     fly: [*ask, { type: CloudReply, label: "InstanceExists node-3: false" }]
     clauses:
-      - en: The cluster’s account loses the right to see machines.
+      - en: The cluster’s account loses a right.
         ko: 클러스터의 계정이 머신을 볼 권한을 잃어요.
         when: { moment: hidden }
       - en: Now the answer is “no such machine”.
@@ -207,11 +207,11 @@ closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: That code was built into kube-controller-manager and the kubelet. Today it is the vendor’s CSI driver.
-    ko: 그 코드는 kube-controller-manager와 kubelet에 들어 있었어요. 지금은 업체의 CSI 드라이버가 맡아요.
+    en: Not in the cloud-controller-manager. Once controller-manager and kubelet did it; now a CSI driver does.
+    ko: cloud-controller-manager의 일이 아니에요. 예전에는 controller-manager와 kubelet이, 지금은 CSI 드라이버가 해요.
   challenge:
-    en: Delete the machine of a ready node. Who notices, and when? And what if the answer had been an error?
-    ko: 준비된 노드의 머신을 지워 보세요. 누가 언제 알아챌까요? 답이 오류였다면 어땠을까요?
+    en: Delete the machine of a ready node. Who notices, and when?
+    ko: 준비된 노드의 머신을 지워 보세요. 누가 언제 알아챌까요?
   deeds:
     - label: { en: Delete node-2’s machine, ko: node-2의 머신 지우기 }
       at: 60s
@@ -221,7 +221,7 @@ closing:
         en: Nobody asks about a ready node. Only when it has been silent for the grace period is the provider asked, and the node deleted.
         ko: 준비된 노드는 묻지 않아요. 유예 시간 내내 조용해야 업체에 묻고, 그제야 노드를 지워요.
       actions: [{ do: machine, target: node-2, to: delete }]
-    - label: { en: Answer with an error, ko: 되돌아가서 오류로 답하기 }
+    - label: { en: Go back, and answer with an error, ko: 되돌아가서 오류로 답하기 }
       at: 39s
       after: 5s
       rests: true

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
 import { stretches } from '../../src/app/timeline/bands';
+import * as cloud from '../../src/components/cloud/page/CloudFigure';
 import * as disks from '../../src/components/controllers/page/disks/DisksFigure';
 import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
@@ -33,7 +34,7 @@ function pictureAt(
   step = history.stepAt(at + 1),
 ): string {
   const { sheets } =
-    [disks, heartbeats, namespace, owners, copies, queue, managers, jobs].find(
+    [cloud, disks, heartbeats, namespace, owners, copies, queue, managers, jobs].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
@@ -239,4 +240,21 @@ test('jobs shows doubled waits, and one Job for the night only after the guess',
   expect(asked).toMatch(/840 missed$/);
   expect(answered).toMatch(/840 missed for 08:00, [1-9]\d s late: the latest of 840$/);
   expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
+});
+
+test.each(SEEDS)('cloud keeps node-3 until one has guessed, seed %i', (seed) => {
+  const [, , routed, balanced, , found, asked, deleted, back] = picturesOf('cloud', seed);
+  expect(routed).toMatch(/node-2 10.244.1.0\/24 route controller CreateRoute node-2 ok$/);
+  expect(balanced).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
+  expect(found).toMatch(/node-3 NotReady .* InstanceExists node-3 true: it exists$/);
+  expect(asked).toMatch(/hidden .* node-3 NotReady .* false: no such machine$/);
+  expect(deleted).toMatch(/node-3 deleted node-3 running .* DeletingNode: Deleting node node-3/);
+  expect(back).toMatch(/node-3 Ready, zone c/);
+});
+
+test('cloud misses a deleted machine only after the grace period, and believes no error', () => {
+  const after = taskOf('cloud');
+  expect(after(38)).toMatch(/node-2 zone b node-2 deleted/);
+  expect(after(60)).toMatch(/node-2 deleted node-2 deleted .* Deleting node node-2/);
+  expect(taskOf('cloud', 1)(5)).toMatch(/denied .* node-3 NotReady .* the account may not/);
 });

@@ -15,8 +15,8 @@ export const sheets: Sheets = {
     if (view?.kind !== 'border') return [];
     const flights = [...objects.values()].filter((one) => one.kind === 'flight');
     const paper = { ...(isNarrow ? NARROW : WIDE), scrolls: false };
-    // Air under the sentence.
-    const air = isNarrow ? 6 : 14;
+    // The way to the numbers stands in the upper corner of a wide stage.
+ const air = isNarrow ? 6 : 42;
     const sight = { view, at, flights, show, say: texts[lang] };
     return borderLayout(sight, { ...paper, height: paper.height - air }).marks.map((one) => ({
       ...one,

@@ -85,13 +85,13 @@ const [FRESH, NEWS, EVENT] = [2 * SECOND, 6 * SECOND, 20 * SECOND];
 
 /** On narrow paper a call is written under whoever makes it, not beside. */
 function columnsOf(width: number) {
-  const isNarrow = width < 760;
+  const isNarrow = width < 720;
   const side = width * (isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
   const pad = width * (isNarrow ? 0.014 : 0.016);
   const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
   const border = outside - pad;
   const keeper = side + pad;
-  const keeperEnd = isNarrow ? border - pad : keeper + width * 0.19;
+  const keeperEnd = isNarrow ? border - pad : keeper + width * 0.21;
   return { isNarrow, side, pad, outside, border, keeper, keeperEnd };
 }
 
@@ -107,8 +107,8 @@ export function borderLayout(sight: Sight, paper: Paper) {
   const below = news ? foot.height + gap : 0;
   const free = paper.height - 4 - title - below - bands.length * (head + gap);
   // A band with more than so many pairs has cells instead of rows.
-  const slotsOf = (most: number) =>
-    bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(2, pairs.length)));
+  const least = setting.isNarrow || bands.length < 3 ? 2 : 1.5;
+ const slotsOf = (most: number) => bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(least, pairs.length)));
   const pitchOf = (most: number) => free / slotsOf(most).reduce((sum, one) => sum + one, 0);
   const most = [8, 6, 4].find((one) => pitchOf(one) >= small * 1.7) ?? (scrolls ? 4 : 3);
   const pitch = Math.max(scrolls ? small * 1.85 : 0, Math.min(type * 4.4, pitchOf(most)));
@@ -123,12 +123,16 @@ export function borderLayout(sight: Sight, paper: Paper) {
     ...frames(setting, title, y, own ? own.y + own.height + gap / 2 : title),
     ...bands.flatMap((band, i) => {
       const lane = lanes[i] ?? area(0, 0, 0, 0);
-      const isLowest = i === bands.length - 1;
+      const isHeard = show.has('calls') || (show.has('call') && i === bands.length - 1);
+      const talk = isHeard ? talkOf(setting, band) : null;
+      const things = shelves(setting, band, lane, band.pairs.length > most);
+      const meant = band.pairs.find(([, one]) => one.name === talk?.about.replace(/.*\//, ''));
+      const target = things.find(({ key }) => key === meant?.[1].id);
       return within(band.ware, [
         ...headings(setting, band, { ...lane, y: lane.y - head, height: head }),
-        ...shelves(setting, band, lane, band.pairs.length > most),
-        ...keeperOf(setting, band, lane, head),
-        ...(show.has('calls') || (show.has('call') && isLowest) ? wire(setting, band, lane) : []),
+        ...things.map((one) => one === target && talk?.isPast === false && talk.out === 1 ? { ...one, look: `${one.look} kept` } : one),
+        keeperOf(setting, band, lane, head),
+        ...(talk ? wire(setting, band, talk, levelOf(setting, lane, target)) : []),
       ]);
     }),
     ...(news
@@ -265,8 +269,14 @@ function shelves(setting: Setting, { ware, pairs }: Band, lane: Area, isMany: bo
           )
         : { ...shelf, y: lane.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
       const [why = '', ...states] = say.states[one.state](one.name, ...one.facts);
-      const lines = isMany ? [] : linesOf(setting, one, states, at);
-      return sheet(one.id, LOOKS[TONES[one.state]][0], at, why, lines);
+      // An address needs all of a phone's column.
+      const edge = at.width < 120 ? 3 : type * 0.6;
+      const inner = { ...at, width: at.width - 2 * edge };
+      const { words = [] } = sheet('', 'plain', inner, '', isMany ? [] : linesOf(setting, one, states, inner));
+      return {
+        ...sheet(one.id, LOOKS[TONES[one.state]][0], at, why, []),
+        words: words.map((one) => ({ ...one, x: one.x + edge })),
+      };
     }),
   );
 }
@@ -286,8 +296,8 @@ function linesOf(
   const tone = TONES[one.state];
   const ink = LOOKS[tone][1];
   const isTall = at.height >= (type + small) * 1.36;
-  const size = isTall || at.height >= type * 1.5 ? type : small;
-  const inner = at.width - (size > 16 ? 32 : 16);
+  const size = isTall ? type : small;
+  const inner = at.width;
   const fitting = (room: number, of: number) => states.find((text) => widthOf(text, of) <= room);
   const last = states.at(-1) ?? '';
   if (tone === 'absent') return [[fitting(inner, small) ?? last, small, 'middle quiet']];
@@ -297,39 +307,36 @@ function linesOf(
   );
   const own: Line = look ? [name, size, look] : [name, small, ''];
   if (isTall) return [own, [fitting(inner, small) ?? last, small, ink]];
-  for (const of of [size, small]) {
-    const aside = fitting(inner - widthOf(name, of, 'mono') - 6, of);
-    if (aside) return [[name, of, look ?? '', aside, ink]];
-  }
+  const aside = fitting(inner - widthOf(name, small, 'mono') - 6, small);
+ if (aside) return [[name, small, look ?? '', aside, ink]];
   const isRange = one.state === 'range' || one.state === 'route';
   return isRange ? [[last, small, '']] : [own];
 }
 
-function keeperOf(setting: Setting, band: Band, lane: Area, head: number): Mark[] {
-  const { say, type, small, side, pad, keeper, keeperEnd, isNarrow } = setting;
-  const { driver } = setting.view;
-  const { ware, isKept } = band;
-  const [name, why] = ware === 'volumes' ? say.drivers[driver] : say.keepers[ware];
+/** As high as its band, so that it can call about any row. */
+function keeperOf(setting: Setting, { ware, isKept }: Band, lane: Area, head: number): Mark {
+  const { view, say, type, small, pad, keeper, keeperEnd, isNarrow } = setting;
+  const [name, why] = ware === 'volumes' ? say.drivers[view.driver] : say.keepers[ware];
   const inset = isNarrow ? 4 : pad * 0.7;
-  const height = isNarrow ? head + 1 : Math.min(lane.height - 4, type * 2.6);
-  const y = isNarrow ? lane.y - head : middleOf(setting, lane) - height / 2;
+  const [y, height] = isNarrow ? [lane.y - head, head + 1] : [lane.y, lane.height - 4];
   const at = area(keeper + inset, y, keeperEnd - keeper - 2 * inset, height);
-  const label = isKept || (ware === 'volumes' && driver === 'nobody') ? why : `${why} ${say.idle}`;
-  return [
-    ...(isNarrow ? [] : [line(`tie ${ware}`, area(side, y + height / 2, at.x - side, 0))]),
-    {
-      ...sheet(`keeper ${ware}`, isKept ? 'working' : 'vacant', at, label, []),
+  const isMissing = ware === 'volumes' && view.driver === 'nobody';
+  const label = isKept || isMissing ? why : `${why} ${say.idle}`;
+  return {
+      ...sheet(`keeper ${ware}`, isKept ? 'keeper' : 'vacant', at, label, []),
       words: fitted([name], [isNarrow ? small : type, small, 12], at.width - 4, {
         x: at.width / 2,
         y: height / 2,
         look: isKept ? 'middle strong' : 'middle quiet',
       }),
-    },
-  ];
+  };
 }
 
-function middleOf({ type, isNarrow }: Setting, lane: Area): number {
-  return lane.y + (isNarrow ? Math.min(lane.height, type * 6) : lane.height - 4) / 2;
+/** The wire leads to what the call is about, as far as its words stay within the band. */
+function levelOf({ small, isNarrow }: Setting, lane: Area, target: Area = lane): number {
+  const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.7, small * 0.9];
+  const wanted = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
+  return Math.max(lane.y + above, wanted);
 }
 
 /** What is on the wire, and how far call and answer have come, from 0 to 1. */
@@ -339,26 +346,28 @@ function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
     if (!type.startsWith('Cloud') || wareOf(call as CallName) !== ware) continue;
     const way = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
     const [out, back] = type === 'CloudCall' ? [way, 0] : [1, way];
-    return { call, about, said, out, back, isRefusal: reject === true, age: 0, isLost: false };
+    return { call, about, said, out, back, isRefusal: reject === true, age: 0, isLost: false, isPast: false };
   }
   if (last === null) return null;
   const { call, about, answer, isLost } = last;
   const age = at - (answer?.at ?? last.at);
   if (!show.has('calls') && (age > NEWS || call === 'ListRoutes')) return null;
   const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
-  return { call, about, said, out: isLost ? 0.6 : 1, back: answer ? 1 : 0, isRefusal, age, isLost };
+  const [out, back] = [isLost ? 0.6 : 1, answer ? 1 : 0];
+ const isPast = show.has('calls') && answer !== null && age > FRESH;
+ return { call, about, said, out, back, isRefusal, age, isLost, isPast };
 }
 
+type Talk = NonNullable<ReturnType<typeof talkOf>>;
+
 /** The call goes out above, the answer comes back below. Both stay until the next. */
-function wire(setting: Setting, band: Band, lane: Area): Mark[] {
+function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
   const { say, show, type, small, pad, keeper, keeperEnd, border, outside, isNarrow } = setting;
-  const talk = talkOf(setting, band);
-  if (talk === null) return [];
-  const { call, said, out, back, isRefusal, isLost, age } = talk;
+  const { call, said, out, back, isRefusal, isLost, isPast, age } = talk;
   const about = shortName(talk.about);
-  const isPast = show.has('calls') && back === 1 && age > FRESH;
+  
   const [near, far] = [isNarrow ? keeper + 6 : keeperEnd - pad * 0.7, outside - 1];
-  const [y, apart] = [middleOf(setting, lane), isNarrow ? 4 : type * 0.35];
+  const apart = isNarrow ? 4 : type * 0.35;
   const left = isNarrow ? keeper : keeperEnd;
   const room = (isNarrow ? keeperEnd : border) - left;
   const gloss = say.glosses[`${call} ${said}`];
