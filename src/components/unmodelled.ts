@@ -1,5 +1,6 @@
 import { nanosOf } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/release';
+import type { KubeObject } from '../kube/types';
 import { FLAG_NAMES, removedIn } from './apiserver/commandLine';
 import { isForManager } from './apiserver/verbs';
 import { CLOUD_FLAGS } from './cloud/schema';
@@ -178,6 +179,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     at: /^APIService\.spec\.service\.name$/,
+    unless: isLeftBehind,
     en: (name) => [
       `No program really runs, so "${name}" serves no resources`,
       'only whether it is available is modelled',
@@ -395,6 +397,14 @@ function textsAt(holder: unknown, ...fields: readonly string[]): string[] {
   return fields.flatMap((field) =>
     [...leavesOf(valueAt(holder, field.split('.')), [])].map(([, text]) => text),
   );
+}
+
+/** The document has this Service and no pod beside it: a real API of that kind serves nothing either. */
+function isLeftBehind(name: string, kube: KubeSpec | null): boolean {
+  const objects = (kube?.objects ?? []) as readonly Partial<KubeObject>[]; // the schema wants a name of each
+  const service = objects.find((one) => one.kind === 'Service' && one.metadata?.name === name);
+  const beside = objects.filter((one) => one.metadata?.namespace === service?.metadata?.namespace);
+  return service !== undefined && beside.every(({ kind }) => kind === 'Service');
 }
 
 function once(found: readonly Refused[]): Refused[] {
