@@ -232,8 +232,13 @@ function bar(setting: Setting, lane: Area, owner: string, stretch: Stretch, dres
   const key = `${owner} ${stretch.state} ${from}`;
   const at = { ...lane, x: xOf(from), width: Math.max(2, xOf(end) - xOf(from)) };
   const y = lane.height / 2;
+  // Long bold words are wider than they are reckoned, and would touch their neighbour's.
   const within = (room: number, wordings = names, x = 0) =>
-    fitted(wordings, [type, small], room, { x: x + room / 2, y, look: `middle ${ink}` });
+    fitted(wordings, [type, small], Math.min(room, room * 0.9 + 5), {
+      x: x + room / 2,
+      y,
+      look: `middle ${ink}`,
+    });
   if (allowed !== undefined && isOpen) {
     const whole = { ...at, width: xOf(due) - at.x };
     const isMostlyOver = at.width > whole.width / 2;
