@@ -2,8 +2,6 @@ import type { ComponentType } from 'react';
 import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels';
 import { latency } from './client/page/panels';
 import {
-  disks,
-  disksPanel,
   jobs,
   jobsPicture,
   lanes,
@@ -27,6 +25,7 @@ import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
 import { board, picture, placement } from './scheduler/page/panels';
+import { disks, disksPanel } from './storage/page/panels';
 
 /**
  * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;

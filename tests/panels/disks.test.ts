@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { type DiskRow, disksAt } from '../../src/components/controllers/diskScenery';
-import { layoutDisks, sheets } from '../../src/components/controllers/page/disks/DisksFigure';
-import { deletionOf, shownRows } from '../../src/components/controllers/page/disks/DisksPanel';
-import { releaseOf, texts, whyOf } from '../../src/components/controllers/page/disks/diskTexts';
 import type { Action } from '../../src/components/list';
+import { type DiskRow, disksAt } from '../../src/components/storage/diskScenery';
+import { layoutDisks, sheets } from '../../src/components/storage/page/DisksFigure';
+import { deletionOf, shownRows } from '../../src/components/storage/page/DisksPanel';
+import { releaseOf, texts, whyOf } from '../../src/components/storage/page/diskTexts';
 import { Runs } from '../../src/player/runs';
 import { readDocument } from '../../src/scenario/read';
 import { widthOf } from '../../src/ui/marks';

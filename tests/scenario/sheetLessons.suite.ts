@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { ruleAt } from '../../src/app/acting/branchTexts';
 import { stretches } from '../../src/app/timeline/bands';
-import * as disks from '../../src/components/controllers/page/disks/DisksFigure';
 import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
 import * as queue from '../../src/components/controllers/page/lanes/QueueFigure';
@@ -11,6 +10,7 @@ import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import * as heartbeats from '../../src/components/kubelet/page/HeartbeatsFigure';
 import { fetchAnswers } from '../../src/components/list';
 import { pastFlight } from '../../src/components/observe';
+import * as disks from '../../src/components/storage/page/DisksFigure';
 import type { History } from '../../src/player/history';
 import { resolveMoment } from '../../src/player/lesson';
 import { Runs } from '../../src/player/runs';

@@ -1,8 +1,8 @@
 import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
+import { disksAt } from '../storage/diskScenery';
 import { workloadCourse } from './course';
-import { disksAt } from './diskScenery';
 import { jobsAt } from './jobScenery';
 import { lanesAt, managersAt, queueAt } from './laneViews';
 import { type Chain, chainOf, makesPods } from './ownerChain';

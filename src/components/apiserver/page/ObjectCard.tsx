@@ -18,7 +18,7 @@ import { type ObjectTexts, texts } from './objectTexts';
 
 const WhyShort = part(() => import('../../controllers/page/WhyShort'));
 const WhyDisk = part(async () => ({
-  default: (await import('../../controllers/page/disks/DisksPanel')).WhyDisk,
+  default: (await import('../../storage/page/DisksPanel')).WhyDisk,
 }));
 const WhyWaiting = part(() => import('../../controllers/page/services/WhyWaiting'));
 

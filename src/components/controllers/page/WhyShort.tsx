@@ -7,7 +7,9 @@ import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { sentenceOf, texts } from './courseTexts';
 
-const AddVolume = part(async () => ({ default: (await import('./disks/DisksPanel')).AddVolume }));
+const AddVolume = part(async () => ({
+  default: (await import('../../storage/page/DisksPanel')).AddVolume,
+}));
 
 /** "Why 0/3?" on a workload's card: one sentence, then each object on the way in its own words. */
 export default function WhyShort({ id }: { readonly id: string }) {

@@ -1,16 +1,16 @@
 import './disks.css';
 import { Fragment, useEffect, useState } from 'react';
-import { obstacleToActing } from '../../../../store/acting';
-import { select } from '../../../../store/store';
-import { useAsked } from '../../../../ui/asking';
-import { Fields } from '../../../../ui/card';
-import { Drawing } from '../../../../ui/Drawing';
-import { drawMarks } from '../../../../ui/marks';
-import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import { toldLayers } from '../../../../ui/Sheets';
-import type { Action } from '../../../list';
-import type { PanelProps, Side } from '../../../panel';
-import type { DiskRow, DisksView, Thing } from '../../diskScenery';
+import { obstacleToActing } from '../../../store/acting';
+import { select } from '../../../store/store';
+import { useAsked } from '../../../ui/asking';
+import { Fields } from '../../../ui/card';
+import { Drawing } from '../../../ui/Drawing';
+import { drawMarks } from '../../../ui/marks';
+import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { toldLayers } from '../../../ui/Sheets';
+import type { Action } from '../../list';
+import type { PanelProps, Side } from '../../panel';
+import type { DiskRow, DisksView, Thing } from '../diskScenery';
 import { COLUMNS, layoutDisks, sheets } from './DisksFigure';
 import { releaseOf, texts, whyOf } from './diskTexts';
 

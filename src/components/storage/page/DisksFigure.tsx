@@ -7,10 +7,10 @@ import {
   widthOf,
   word,
   wrapped,
-} from '../../../../ui/marks';
-import { NARROW, SheetFigure, type Sheets, WIDE } from '../../../../ui/Sheets';
-import type { FigureProps } from '../../../panel';
-import type { DiskRow, DisksView, Thing } from '../../diskScenery';
+} from '../../../ui/marks';
+import { NARROW, SheetFigure, type Sheets, WIDE } from '../../../ui/Sheets';
+import type { FigureProps } from '../../panel';
+import type { DiskRow, DisksView, Thing } from '../diskScenery';
 import { type DiskTexts, releaseOf, texts, whyOf } from './diskTexts';
 
 export const COLUMNS = ['pods', 'claims', 'volumes', 'nodes'] as const;

@@ -1,6 +1,6 @@
-import type { Unfit } from '../../../../kube/storage';
-import { sayer } from '../../../../ui/i18n';
-import type { Hold, Thing } from '../../diskScenery';
+import type { Unfit } from '../../../kube/storage';
+import { sayer } from '../../../ui/i18n';
+import type { Hold, Thing } from '../diskScenery';
 
 export type DiskTexts = (typeof texts)['en'];
 

@@ -18,11 +18,11 @@ import {
 import { sinceStart } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../../kube/types';
 import type { Moment } from '../contract';
+import { idOf, ordinalsOf, plainly } from '../controllers/ownerChain';
+import { gistOf } from '../controllers/shortfall';
+import { hasEnded, isReady } from '../controllers/sim/pods';
+import { type Run, runAt } from '../controllers/workloads';
 import type { Manifest } from '../kubectl/types';
-import { idOf, ordinalsOf, plainly } from './ownerChain';
-import { gistOf } from './shortfall';
-import { hasEnded, isReady } from './sim/pods';
-import { type Run, runAt } from './workloads';
 
 /** What the figure `disks` draws and the cards of its things begin with, as it stands in etcd. */
 export interface DisksView {
