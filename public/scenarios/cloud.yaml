@@ -90,9 +90,9 @@ lesson:
   - stop: 5s
     show: [machines, call]
     clauses:
-      - en: A node’s machine is rented from a provider, behind the dashed border.
-        ko: 머신은 점선 너머 클라우드 업체의 것이에요.
-      - en: The cloud-controller-manager, written by that provider, speaks with it.
+      - en: A node’s machine is rented from a provider.
+        ko: 머신은 클라우드 업체에서 빌려요.
+      - en: The provider’s cloud-controller-manager links the two.
         ko: 업체가 만든 cloud-controller-manager가 둘을 이어요.
     noteRef: L5
   - from: 14s
@@ -221,7 +221,7 @@ closing:
         en: Nobody asks about a ready node. Only when it has been silent for the grace period is the provider asked, and the node deleted.
         ko: 준비된 노드는 묻지 않아요. 유예 시간 내내 조용해야 업체에 묻고, 그제야 노드를 지워요.
       actions: [{ do: machine, target: node-2, to: delete }]
-    - label: { en: Go back, and answer with an error, ko: 되돌아가서 오류로 답하기 }
+    - label: { en: Go back and answer with an error, ko: 되돌아가서 오류로 답하기 }
       at: 39s
       after: 5s
       rests: true

@@ -3,8 +3,6 @@ import { cluster, gate, map, pipeline, stations } from './apiserver/page/panels'
 import { latency } from './client/page/panels';
 import { cloud, cloudPanel } from './cloud/page/panels';
 import {
-  disks,
-  disksPanel,
   jobs,
   jobsPicture,
   lanes,
@@ -28,6 +26,7 @@ import { laboratory, stores } from './laboratory/page/panels';
 import { network } from './network/page/panels';
 import type { Figure, Panel } from './panel';
 import { board, picture, placement } from './scheduler/page/panels';
+import { disks, disksPanel } from './storage/page/panels';
 
 /**
  * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;

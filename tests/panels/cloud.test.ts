@@ -70,7 +70,7 @@ test.each([340, 1_300])('many nodes are cells, each with its why, in %i px', (wi
   const machines = marks.filter(({ key }) => key.startsWith('machine '));
   expect(words).toContain(`machines · ${count}`);
   expect(new Set(machines.map(({ x, y }) => `${x} ${y}`)).size).toBe(count);
-  expect(machines.filter(({ look }) => look.includes('ailing')).map(({ is }) => is?.label)).toEqual([
-    'n7 is switched off, but still exists.',
-  ]);
+  expect(machines.filter(({ look }) => look.includes('ailing')).map(({ is }) => is?.label)).toEqual(
+    ['n7 is switched off, but still exists.'],
+  );
 });

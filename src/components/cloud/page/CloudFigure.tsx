@@ -16,7 +16,7 @@ export const sheets: Sheets = {
     const flights = [...objects.values()].filter((one) => one.kind === 'flight');
     const paper = { ...(isNarrow ? NARROW : WIDE), scrolls: false };
     // The way to the numbers stands in the upper corner of a wide stage.
- const air = isNarrow ? 6 : 42;
+    const air = isNarrow ? 6 : 42;
     const sight = { view, at, flights, show, say: texts[lang] };
     return borderLayout(sight, { ...paper, height: paper.height - air }).marks.map((one) => ({
       ...one,

@@ -108,7 +108,8 @@ export function borderLayout(sight: Sight, paper: Paper) {
   const free = paper.height - 4 - title - below - bands.length * (head + gap);
   // A band with more than so many pairs has cells instead of rows.
   const least = setting.isNarrow || bands.length < 3 ? 2 : 1.5;
- const slotsOf = (most: number) => bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(least, pairs.length)));
+  const slotsOf = (most: number) =>
+    bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(least, pairs.length)));
   const pitchOf = (most: number) => free / slotsOf(most).reduce((sum, one) => sum + one, 0);
   const most = [8, 6, 4].find((one) => pitchOf(one) >= small * 1.7) ?? (scrolls ? 4 : 3);
   const pitch = Math.max(scrolls ? small * 1.85 : 0, Math.min(type * 4.4, pitchOf(most)));
@@ -130,7 +131,11 @@ export function borderLayout(sight: Sight, paper: Paper) {
       const target = things.find(({ key }) => key === meant?.[1].id);
       return within(band.ware, [
         ...headings(setting, band, { ...lane, y: lane.y - head, height: head }),
-        ...things.map((one) => one === target && talk?.isPast === false && talk.out === 1 ? { ...one, look: `${one.look} kept` } : one),
+        ...things.map((one) =>
+          one === target && talk?.isPast === false && talk.out === 1
+            ? { ...one, look: `${one.look} kept` }
+            : one,
+        ),
         keeperOf(setting, band, lane, head),
         ...(talk ? wire(setting, band, talk, levelOf(setting, lane, target)) : []),
       ]);
@@ -272,7 +277,13 @@ function shelves(setting: Setting, { ware, pairs }: Band, lane: Area, isMany: bo
       // An address needs all of a phone's column.
       const edge = at.width < 120 ? 3 : type * 0.6;
       const inner = { ...at, width: at.width - 2 * edge };
-      const { words = [] } = sheet('', 'plain', inner, '', isMany ? [] : linesOf(setting, one, states, inner));
+      const { words = [] } = sheet(
+        '',
+        'plain',
+        inner,
+        '',
+        isMany ? [] : linesOf(setting, one, states, inner),
+      );
       return {
         ...sheet(one.id, LOOKS[TONES[one.state]][0], at, why, []),
         words: words.map((one) => ({ ...one, x: one.x + edge })),
@@ -308,7 +319,7 @@ function linesOf(
   const own: Line = look ? [name, size, look] : [name, small, ''];
   if (isTall) return [own, [fitting(inner, small) ?? last, small, ink]];
   const aside = fitting(inner - widthOf(name, small, 'mono') - 6, small);
- if (aside) return [[name, small, look ?? '', aside, ink]];
+  if (aside) return [[name, small, look ?? '', aside, ink]];
   const isRange = one.state === 'range' || one.state === 'route';
   return isRange ? [[last, small, '']] : [own];
 }
@@ -323,12 +334,12 @@ function keeperOf(setting: Setting, { ware, isKept }: Band, lane: Area, head: nu
   const isMissing = ware === 'volumes' && view.driver === 'nobody';
   const label = isKept || isMissing ? why : `${why} ${say.idle}`;
   return {
-      ...sheet(`keeper ${ware}`, isKept ? 'keeper' : 'vacant', at, label, []),
-      words: fitted([name], [isNarrow ? small : type, small, 12], at.width - 4, {
-        x: at.width / 2,
-        y: height / 2,
-        look: isKept ? 'middle strong' : 'middle quiet',
-      }),
+    ...sheet(`keeper ${ware}`, isKept ? 'keeper' : 'vacant', at, label, []),
+    words: fitted([name], [isNarrow ? small : type, small, 12], at.width - 4, {
+      x: at.width / 2,
+      y: height / 2,
+      look: isKept ? 'middle strong' : 'middle quiet',
+    }),
   };
 }
 
@@ -346,7 +357,17 @@ function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
     if (!type.startsWith('Cloud') || wareOf(call as CallName) !== ware) continue;
     const way = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
     const [out, back] = type === 'CloudCall' ? [way, 0] : [1, way];
-    return { call, about, said, out, back, isRefusal: reject === true, age: 0, isLost: false, isPast: false };
+    return {
+      call,
+      about,
+      said,
+      out,
+      back,
+      isRefusal: reject === true,
+      age: 0,
+      isLost: false,
+      isPast: false,
+    };
   }
   if (last === null) return null;
   const { call, about, answer, isLost } = last;
@@ -354,8 +375,8 @@ function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
   if (!show.has('calls') && (age > NEWS || call === 'ListRoutes')) return null;
   const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
   const [out, back] = [isLost ? 0.6 : 1, answer ? 1 : 0];
- const isPast = show.has('calls') && answer !== null && age > FRESH;
- return { call, about, said, out, back, isRefusal, age, isLost, isPast };
+  const isPast = show.has('calls') && answer !== null && age > FRESH;
+  return { call, about, said, out, back, isRefusal, age, isLost, isPast };
 }
 
 type Talk = NonNullable<ReturnType<typeof talkOf>>;
@@ -365,7 +386,7 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
   const { say, show, type, small, pad, keeper, keeperEnd, border, outside, isNarrow } = setting;
   const { call, said, out, back, isRefusal, isLost, isPast, age } = talk;
   const about = shortName(talk.about);
-  
+
   const [near, far] = [isNarrow ? keeper + 6 : keeperEnd - pad * 0.7, outside - 1];
   const apart = isNarrow ? 4 : type * 0.35;
   const left = isNarrow ? keeper : keeperEnd;
