@@ -121,7 +121,9 @@ lesson:
         ko: 라우트 컨트롤러가 그리로 가는 길을 주문해요.
         when: { moment: routed }
     noteRef: L2
-  - stop: { moment: ensured, plus: 100ms }
+  - from: 23500ms
+    stop: { moment: ensured, plus: 100ms }
+    wait: 350ms
     show: [machines, routes, loadBalancers, call]
     fly:
       - { type: CloudCall, label: EnsureLoadBalancer default/shop }
@@ -134,7 +136,9 @@ lesson:
         ko: 서비스 컨트롤러가 로드밸런서를 주문해요.
         when: { moment: ensured, plus: 100ms }
     noteRef: L3
-  - stop: { moment: bound }
+  - from: 27500ms
+    stop: { moment: bound }
+    wait: 350ms
     show: [machines, routes, loadBalancers, volumes, call]
     fly: [{ type: CloudCall, from: provisioner }, { type: CloudReply, to: provisioner }]
     clauses:
@@ -207,7 +211,7 @@ closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: Not in the cloud-controller-manager. Once controller-manager and kubelet did it; now a CSI driver does.
+    en: Controller-manager and kubelet did that, not the cloud-controller-manager. Today a CSI driver does.
     ko: cloud-controller-manager의 일이 아니에요. 예전에는 controller-manager와 kubelet이, 지금은 CSI 드라이버가 해요.
   challenge:
     en: Delete the machine of a ready node. Who notices, and when?

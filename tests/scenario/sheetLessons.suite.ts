@@ -254,7 +254,7 @@ test.each(SEEDS)('cloud keeps node-3 until one has guessed, seed %i', (seed) => 
 
 test('cloud misses a deleted machine only after the grace period, and believes no error', () => {
   const after = taskOf('cloud');
-  expect(after(38)).toMatch(/node-2 zone b node-2 deleted/);
-  expect(after(60)).toMatch(/node-2 deleted node-2 deleted .* Deleting node node-2/);
-  expect(taskOf('cloud', 1)(5)).toMatch(/denied .* node-3 NotReady .* the account may not/);
+  expect(after(38)).toMatch(/node-2 zone b node-2 ✕/);
+  expect(after(60)).toMatch(/node-2 ✕ node-2 ✕ .* Deleting node node-2/);
+  expect(taskOf('cloud', 1)(5)).toMatch(/denied .* node-3 ! .* the account may not/);
 });

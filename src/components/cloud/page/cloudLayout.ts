@@ -1,4 +1,4 @@
-import { type Area, fitted, type Mark, printed, widthOf, word } from '../../../ui/marks';
+import { type Area, fitted, type Mark, printed, type Word, widthOf, word } from '../../../ui/marks';
 import {
   area,
   type Line,
@@ -79,6 +79,8 @@ export function exists({ state }: Thing): boolean {
   return TONES[state] !== 'absent' && TONES[state] !== 'lost';
 }
 
+/** New marks come when the old ones have made room. */
+const LATE = [0.7, 1] as const;
 const SECOND = 1_000_000;
 /** How long an answer is drawn as new, and an answer or an Event counts as news. */
 const [FRESH, NEWS, EVENT] = [2 * SECOND, 6 * SECOND, 20 * SECOND];
@@ -154,7 +156,7 @@ export function borderLayout(sight: Sight, paper: Paper) {
   return {
     width,
     height: y + below + 4,
-    marks: marks.map((one): Mark => ({ ...one, y: one.y + top })),
+    marks: marks.map((one): Mark => ({ span: LATE, ...one, y: one.y + top })),
   };
 }
 
@@ -274,20 +276,8 @@ function shelves(setting: Setting, { ware, pairs }: Band, lane: Area, isMany: bo
           )
         : { ...shelf, y: lane.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
       const [why = '', ...states] = say.states[one.state](one.name, ...one.facts);
-      // An address needs all of a phone's column.
-      const edge = at.width < 120 ? 3 : type * 0.6;
-      const inner = { ...at, width: at.width - 2 * edge };
-      const { words = [] } = sheet(
-        '',
-        'plain',
-        inner,
-        '',
-        isMany ? [] : linesOf(setting, one, states, inner),
-      );
-      return {
-        ...sheet(one.id, LOOKS[TONES[one.state]][0], at, why, []),
-        words: words.map((one) => ({ ...one, x: one.x + edge })),
-      };
+      const words = isMany ? [] : wordsOf(setting, one, states, at);
+      return { ...sheet(one.id, LOOKS[TONES[one.state]][0], at, why, []), words };
     }),
   );
 }
@@ -297,31 +287,41 @@ function shortName(name: string): string {
   return name.replace(/^default\//, '').replace(/^(pvc-[\da-f]{4})[-\da-f]{32}$/, '$1…');
 }
 
-/** Name and state in two lines, or in one, or whichever of them tells more. */
-function linesOf(
+/** Name and state in two lines, or in one, or whichever of them tells more. All begin at the left, so they can glide. */
+function wordsOf(
   { type, small }: Setting,
   one: Thing,
   states: readonly string[],
   at: Area,
-): Line[] {
+): Word[] {
   const tone = TONES[one.state];
   const ink = LOOKS[tone][1];
-  const isTall = at.height >= (type + small) * 1.36;
-  const size = isTall ? type : small;
-  const inner = at.width;
-  const fitting = (room: number, of: number) => states.find((text) => widthOf(text, of) <= room);
-  const last = states.at(-1) ?? '';
-  if (tone === 'absent') return [[fitting(inner, small) ?? last, small, 'middle quiet']];
+  // An address needs all of a phone's column.
+  const x = at.width < 120 ? 4 : type * 0.6;
+  const [room, y] = [at.width - 2 * x + 2, at.height / 2];
+  const sign = tone === 'lost' ? '✕' : tone === 'ill' ? '!' : '';
+  const state = (left: number, top: number, texts = states) =>
+    fitted(texts, [small], room - left, { x: x + left, y: top, look: ink });
+  if (tone === 'absent') return state(0, y);
   const name = shortName(one.state === 'balancer' ? (one.facts[0] ?? '') : one.name);
-  const look = [tone === 'lost' ? 'mono quiet' : 'mono strong', 'strong'].find(
-    (style) => widthOf(name, size, style) <= inner,
-  );
-  const own: Line = look ? [name, size, look] : [name, small, ''];
-  if (isTall) return [own, [fitting(inner, small) ?? last, small, ink]];
-  const aside = fitting(inner - widthOf(name, small, 'mono') - 6, small);
-  if (aside) return [[name, small, look ?? '', aside, ink]];
-  const isRange = one.state === 'range' || one.state === 'route';
-  return isRange ? [[last, small, '']] : [own];
+  const named = (size: number, top: number) => {
+    const place = { x, y: top, look: tone === 'lost' ? 'mono quiet' : 'mono strong' };
+    const cuts = [name, ...[16, 8, 3].map((n) => `${name.slice(0, n)}…${name.slice(-5)}`)];
+    return [
+      ...fitted([name], [size], room, place),
+      ...fitted(cuts, [small], room, { ...place, look: '' }),
+    ].slice(0, 1);
+  };
+  if (at.height >= (type + small) * 1.45)
+    return [...named(type, y - small * 0.68), ...state(0, y + type * 0.68)];
+  const after = widthOf(name, small, 'mono') + small * 0.6;
+  const [aside] = [
+    ...state(Math.max(after, room * 0.42), y),
+    ...state(after, y),
+    ...state(after, y, [sign]),
+  ];
+  if (aside) return [...named(small, y), aside];
+  return one.state === 'range' || one.state === 'route' ? state(0, y) : named(small, y);
 }
 
 /** As high as its band, so that it can call about any row. */
