@@ -14,7 +14,7 @@ import { Deeds } from './ProviderCard';
 /** Beside the drawing, for a scroll bar; under it, for the why and for each row of buttons. */
 const SPARE = { width: 16, why: 48, row: 36 };
 /** All buttons in one row. */
-const BUTTONS = 1_080;
+const BUTTONS = { study: 620, article: 620, projector: 900 };
 
 /** The figure at the cursor, as large as its room, and what can be done to the provider. */
 export default function CloudPanel({ instant, side, size, variant }: PanelProps) {
@@ -25,7 +25,7 @@ export default function CloudPanel({ instant, side, size, variant }: PanelProps)
   const view = new Map(useAsked('scenery', { figure: sheets.name }, side)).get(sheets.name);
   if (view?.kind !== 'border') return <div data-busy />;
   const isPage = variant === 'article';
-  const rows = side === 'own' ? Math.ceil(BUTTONS / size.width) : 0;
+  const rows = side === 'own' ? Math.ceil(BUTTONS[variant] / size.width) : 0;
   const drawn = borderLayout(
     { view, at: instant.at, flights: [], show, say },
     {

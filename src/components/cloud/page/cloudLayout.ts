@@ -301,7 +301,7 @@ function wordsOf(
   const [room, y] = [at.width - 2 * x + 2, at.height / 2];
   const sign = tone === 'lost' ? '✕' : tone === 'ill' ? '!' : '';
   const state = (left: number, top: number, texts = states) =>
-    fitted(texts, [small], room - left, { x: x + left, y: top, look: ink });
+    fitted(texts, left > 0 ? [small] : [small, 12, 11], room - left, { x: x + left, y: top, look: ink });
   if (tone === 'absent') return state(0, y);
   const name = shortName(one.state === 'balancer' ? (one.facts[0] ?? '') : one.name);
   const named = (size: number, top: number) => {
@@ -309,7 +309,7 @@ function wordsOf(
     const cuts = [name, ...[16, 8, 3].map((n) => `${name.slice(0, n)}…${name.slice(-5)}`)];
     return [
       ...fitted([name], [size], room, place),
-      ...fitted(cuts, [small], room, { ...place, look: '' }),
+      ...fitted(cuts, [small, 11], room, { ...place, look: '' }),
     ].slice(0, 1);
   };
   if (at.height >= (type + small) * 1.45)
@@ -345,7 +345,7 @@ function keeperOf(setting: Setting, { ware, isKept }: Band, lane: Area, head: nu
 
 /** The wire leads to what the call is about, as far as its words stay within the band. */
 function levelOf({ small, isNarrow }: Setting, lane: Area, target: Area = lane): number {
-  const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.7, small * 0.9];
+  const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.2, small * 1.4];
   const wanted = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
   return Math.max(lane.y + above, wanted);
 }
@@ -398,7 +398,7 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
     say.calls[call as CallName],
     isLost ? say.lost[1] : back === 0 ? say.waiting(seconds)[1] : '',
     isPast ? say.ago(seconds) : '',
-  ].join(' ');
+ ].filter(Boolean).join(' ');
   function arrow(key: string, from: number, to: number, level: number, look: string): Mark[] {
     const barb = Math.sign(from - to) * type * 0.45;
     return [
@@ -417,7 +417,7 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
     const [fit] = fitted(texts, sizes, room - 6, place);
     const cut = `${texts.at(-1)?.slice(0, Math.floor(room / widthOf('n', 12)) - 3)}…`;
     return {
-      ...sheet(`${key} ${band.ware}`, 'plain', at, why.trim(), []),
+      ...sheet(`${key} ${band.ware}`, 'plain', at, why, []),
       words: [fit ?? word(cut, place.x, place.y, 12, place.look)],
       span: [0, 0.01],
     };
