@@ -32,8 +32,21 @@ const DOES = {
 
 const FLAGS = {
   names: CLOUD_FLAGS,
-  about: { ...Object.fromEntries((Object.keys(DOES) as (keyof typeof OWN)[]).map((name) => [name, { usual: OWN[name].usual, does: DOES[name] }])),
- 'node-monitor-period': { usual: '5s', does: { en: 'How often the provider is asked about nodes that are not ready.', ko: '준비되지 않은 노드를 업체에 물어보는 주기예요.' } } },
+  about: {
+    ...Object.fromEntries(
+      (Object.keys(DOES) as (keyof typeof OWN)[]).map((name) => [
+        name,
+        { usual: OWN[name].usual, does: DOES[name] },
+      ]),
+    ),
+    'node-monitor-period': {
+      usual: '5s',
+      does: {
+        en: 'How often the provider is asked about nodes that are not ready.',
+        ko: '준비되지 않은 노드를 업체에 물어보는 주기예요.',
+      },
+    },
+  },
 };
 
 export default function CloudManagerCard({ id }: { id: string }) {

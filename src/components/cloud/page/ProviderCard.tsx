@@ -72,30 +72,36 @@ export function Deeds({ machine }: { machine?: string | undefined }) {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const say = texts[lang];
- const canAct = useOrreryState(obstacleToActing) === 'none';
+  const canAct = useOrreryState(obstacleToActing) === 'none';
   const objects = useOrreryState(({ instant }) => instant.objects);
   const scene = sceneOf(objects);
   const deeds = cloudVerbs
     .flatMap((verb) => verb.offers(scene))
     .filter(({ id }) => id.startsWith(machine ? `machine/${machine}/` : 'cloud/'))
     // A verb offers only its own actions.
-    .map(({ id, line, action }) => ({ label: say.deeds[id.replace('cloud/', '')] ?? line[lang], title: line[lang], action: action as Action }));
+    .map(({ id, line, action }) => ({
+      label: say.deeds[id.replace('cloud/', '')] ?? line[lang],
+      title: line[lang],
+      action: action as Action,
+    }));
   let n = 1;
   while (objects.get(`service/default/lb-${n}`)) n += 1;
-  if (!machine) deeds.push({ label: say.order, title: `Service lb-${n}`, action: ordering(`lb-${n}`) });
+  if (!machine)
+    deeds.push({ label: say.order, title: `Service lb-${n}`, action: ordering(`lb-${n}`) });
   return deeds.map(({ label, title, action }, place) => (
     <button
       // biome-ignore lint/suspicious/noArrayIndexKey: a deed gives its place to its undoing, and the focus stays
       key={place}
       type="button"
-      className="btn" title={title} disabled={!canAct}
+      className="btn"
+      title={title}
+      disabled={!canAct}
       onClick={() => void session.act([action])}
     >
       {label}
     </button>
   ));
 }
-
 
 function ordering(name: string): Action {
   const spec = { type: 'LoadBalancer', selector: { app: name }, ports: [{ port: 80 }] };

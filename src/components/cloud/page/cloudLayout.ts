@@ -301,7 +301,11 @@ function wordsOf(
   const [room, y] = [at.width - 2 * x + 2, at.height / 2];
   const sign = tone === 'lost' ? '✕' : tone === 'ill' ? '!' : '';
   const state = (left: number, top: number, texts = states) =>
-    fitted(texts, left > 0 ? [small] : [small, 12, 11], room - left, { x: x + left, y: top, look: ink });
+    fitted(texts, left > 0 ? [small] : [small, 12, 11], room - left, {
+      x: x + left,
+      y: top,
+      look: ink,
+    });
   if (tone === 'absent') return state(0, y);
   const name = shortName(one.state === 'balancer' ? (one.facts[0] ?? '') : one.name);
   const named = (size: number, top: number) => {
@@ -398,7 +402,9 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
     say.calls[call as CallName],
     isLost ? say.lost[1] : back === 0 ? say.waiting(seconds)[1] : '',
     isPast ? say.ago(seconds) : '',
- ].filter(Boolean).join(' ');
+  ]
+    .filter(Boolean)
+    .join(' ');
   function arrow(key: string, from: number, to: number, level: number, look: string): Mark[] {
     const barb = Math.sign(from - to) * type * 0.45;
     return [

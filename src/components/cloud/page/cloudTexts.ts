@@ -186,7 +186,17 @@ const en = {
     columns: ['', 'in the cluster', 'at the provider', 'calls', 'errors'],
   },
   /** By the ids of the palette's offers, whose lines are too long for one row. */
-  deeds: { outage: 'Outage', recover: 'End outage', slow: 'Slow', quick: 'Quick', limit: 'Quota', lift: 'Lift quota', deny: 'Deny machines', hide: 'Hide machines', grant: 'Grant rights' } as Readonly<Record<string, string>>,
+  deeds: {
+    outage: 'Outage',
+    recover: 'End outage',
+    slow: 'Slow',
+    quick: 'Quick',
+    limit: 'Quota',
+    lift: 'Lift quota',
+    deny: 'Deny machines',
+    hide: 'Hide machines',
+    grant: 'Grant rights',
+  } as Readonly<Record<string, string>>,
   order: 'Order a load balancer',
   card: {
     is: 'Rents out machines, routes, load balancers and disks.',
@@ -358,7 +368,17 @@ const ko: Words = {
     noVolume: () => ['업체가 이 클레임의 디스크를 만들지 않았어요.', '아직 없음'],
   },
   numbers: { caption: '경계의 양쪽', columns: ['', '클러스터에', '업체에', '호출', '오류'] },
-  deeds: { outage: '장애', recover: '장애 끝', slow: '느리게', quick: '빠르게', limit: '할당량 제한', lift: '할당량 풀기', deny: '머신 조회 거부', hide: '머신 숨기기', grant: '권한 주기' },
+  deeds: {
+    outage: '장애',
+    recover: '장애 끝',
+    slow: '느리게',
+    quick: '빠르게',
+    limit: '할당량 제한',
+    lift: '할당량 풀기',
+    deny: '머신 조회 거부',
+    hide: '머신 숨기기',
+    grant: '권한 주기',
+  },
   order: '로드밸런서 주문',
   card: {
     is: '머신과 라우트, 로드밸런서, 디스크를 빌려줘요.',
