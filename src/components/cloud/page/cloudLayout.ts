@@ -114,7 +114,10 @@ export function borderLayout(sight: Sight, paper: Paper) {
     bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(least, pairs.length)));
   const pitchOf = (most: number) => free / slotsOf(most).reduce((sum, one) => sum + one, 0);
   const most = [8, 6, 4].find((one) => pitchOf(one) >= small * 1.7) ?? (scrolls ? 4 : 3);
-  const pitch = Math.max(scrolls ? small * 1.85 : 0, Math.min(type * 4.4, pitchOf(most)));
+  const pitch = Math.max(
+    scrolls ? small * (setting.isNarrow ? 1.8 : 1.55) : 0,
+    Math.min(type * 4.4, pitchOf(most)),
+  );
   let y = title;
   const lanes = slotsOf(most).map((slots) => {
     const lane = area(0, y + head, width, slots * pitch);

@@ -183,7 +183,7 @@ const en = {
   } satisfies States as States,
   numbers: {
     caption: 'On both sides of the border',
-    columns: ['', 'in the cluster', 'at the provider', 'calls', 'errors'],
+    columns: ['what', 'in the cluster', 'at the provider', 'calls', 'errors'],
   },
   /** By the ids of the palette's offers, whose lines are too long for one row. */
   deeds: {
@@ -367,7 +367,7 @@ const ko: Words = {
     free: (name, zone) => [`${name}: 존 ${zone}에 있고 어느 머신에도 붙지 않았어요.`, `존 ${zone}`],
     noVolume: () => ['업체가 이 클레임의 디스크를 만들지 않았어요.', '아직 없음'],
   },
-  numbers: { caption: '경계의 양쪽', columns: ['', '클러스터에', '업체에', '호출', '오류'] },
+  numbers: { caption: '경계의 양쪽', columns: ['종류', '클러스터에', '업체에', '호출', '오류'] },
   deeds: {
     outage: '장애',
     recover: '장애 끝',
