@@ -165,7 +165,7 @@ lesson:
         - text: { en: All of them, ko: 전부 }
           if: { fact: made, above: 1 }
           because:
-            { en: Hundreds at one moment help nobody., ko: 같은 순간에 수백 번 해도 쓸모가 없어요. }
+            { en: It looks only for the latest missed minute., ko: 가장 최근에 놓친 때만 찾아요. }
         - text: { en: None, ko: 없어요 }
           because: { en: The latest one is still wanted., ko: 가장 최근 것은 아직 필요해요. }
   - stop: { moment: settled }
@@ -184,8 +184,8 @@ lesson:
     clauses:
       - en: Over a hundred were missed, so a warning stays behind.
         ko: 백 번 넘게 놓쳐서 경고가 남아요.
-      - en: The next Job is on time.
-        ko: 다음 잡은 제때 시작돼요.
+      - en: Only that one Job was late.
+        ko: 늦은 잡은 그 하나뿐이에요.
         when: 50591s
     noteRef: C3
 closing:

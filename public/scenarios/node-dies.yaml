@@ -3,9 +3,9 @@ kind: Scenario
 metadata:
   name: node-dies
   title: { en: A node goes silent, ko: 노드가 조용해지면 }
-  summary:
-    en: Pods of a silent node are replaced after about six minutes. 50 seconds to notice, 300 of patience.
-    ko: 조용해진 노드의 파드는 약 6분 뒤에 대체돼요. 알아채는 데 50초, 기다리는 데 300초예요.
+  summary: &takeaway
+    en: Pods of a silent node are evicted after about six minutes. A Deployment replaces them; a StatefulSet waits.
+    ko: 조용해진 노드의 파드는 약 육 분 뒤에 축출돼요. 디플로이먼트는 대체하고, 스테이트풀셋은 기다려요.
   question: { en: A node dies. When are its pods back?, ko: 노드가 죽으면 파드는 언제 돌아올까요? }
   topic: controllers
   level: 2
@@ -130,19 +130,19 @@ lesson:
       patience: &patience { field: seconds, of: planned }
     clauses:
       - en: The node gets a taint that evicts pods.
-        ko: 노드에 파드를 내보내는 taint가 붙어요.
+        ko: 노드에 파드를 내보내는 테인트가 붙어요.
       - en: "The second wait: by default they tolerate it for {patience} seconds."
         ko: 두 번째 기다림이에요. 파드는 기본으로 {patience}초 동안 견뎌요.
         when: { moment: noticed, plus: 5s }
     noteRef: S6
-  - stop: { moment: evicted, plus: 1s }
+  - stop: { moment: evicted, plus: 200ms }
     lasts: 3900ms
     clauses:
       - en: The node might come back, so everyone waits.
         ko: 노드가 돌아올지도 모르니 모두 기다려요.
       - en: It does not. The pod is evicted.
         ko: 끝내 오지 않아 파드가 축출돼요.
-        when: { moment: evicted, plus: 1s }
+        when: { moment: evicted, plus: 200ms }
     noteRef: S6
   - stop: 425s
     show: [beats, clock, pods, grace, taints, toleration, heirs]
@@ -196,14 +196,12 @@ lesson:
         when: { moment: reborn }
     noteRef: C3
 closing:
-  takeaway:
-    en: Pods of a silent node are replaced after about six minutes. {grace} seconds to notice, {patience} of patience.
-    ko: 조용해진 노드의 파드는 약 육 분 뒤에 대체돼요. 알아채는 데 {grace}초, 기다리는 데 {patience}초예요.
+  takeaway: *takeaway
   facts: { grace: *grace, patience: *patience }
   note: C1
   card:
-    en: "It watches leases: a sign of life every ten seconds. Leader election, the next lesson, was off here."
-    ko: 십 초마다 오는 생존 신호인 리스를 지켜봐요. 다음에 배울 리더 선출은 여기서 꺼 뒀어요.
+    en: "It watches leases, the signs of life: {grace} seconds to notice. Then pods have {patience} of patience."
+    ko: 생존 신호인 리스를 지켜봐요. 알아채는 데 {grace}초, 파드가 기다리는 데 {patience}초예요.
   challenge:
     en: Switch off every node at once. Is anything evicted?
     ko: 모든 노드를 한꺼번에 꺼 보세요. 축출이 일어날까요?

@@ -130,7 +130,7 @@ lesson:
         - text: { en: A pod that still runs, ko: 아직 도는 파드 }
           if: { at: reveal, path: pods.total, atLeast: 1 }
           because: { en: Nothing that can be listed is left., ko: 찾을 수 있는 것은 다 지워졌어요. }
-        - text: { en: An API that does not answer, ko: 답하지 않는 API }
+        - text: { en: An answer that never comes, ko: 끝내 오지 않는 답 }
           if: { at: reveal, path: *reason, equals: DiscoveryFailed }
           because: { en: In this run all have answered., ko: 이번 실행에서는 모두 답했어요. }
         - text: { en: A timeout, ko: 제한 시간 }
@@ -140,8 +140,8 @@ lesson:
     answers: true
     show: [account, apis]
     clauses:
-      - en: Its controller asks every API what is left.
-        ko: 컨트롤러가 모든 API에 남은 것을 물어요.
+      - en: Several APIs keep objects. Its controller asks each what is left.
+        ko: 오브젝트는 여러 API가 나눠 맡아요. 컨트롤러가 모두에게 남은 것을 물어요.
       - en: "`metrics.k8s.io` does not answer."
         ko: "`metrics.k8s.io`가 답하지 않아요."
         when: 61300ms
@@ -181,13 +181,13 @@ closing:
     en: "You have met three: ServiceAccount, Endpoint (today EndpointSlice) and Namespace."
     ko: "그중 셋을 만났어요: ServiceAccount, Endpoint(지금은 EndpointSlice), Namespace."
   challenge:
-    en: No dead API, but a finalizer (“wait for me”) on a ConfigMap. What is the condition?
-    ko: 이번에는 죽은 API 없이, ConfigMap에 파이널라이저(“기다려 줘”)를 달아 보세요. 컨디션은 뭐라고 할까요?
+    en: Put a ConfigMap with a finalizer into `team` first. Does `team` go?
+    ko: 파이널라이저가 달린 ConfigMap을 `team`에 먼저 넣어 보세요. `team`은 사라질까요?
   because:
-    en: It names the finalizer. Every API answers now, but one says “1 left”, so team stays.
-    ko: 파이널라이저의 이름을 알려 줘요. 이제 모든 API가 답하지만 하나가 “1개 남음”이라 team은 남아요.
+    en: No. The dead API is removed here, but the finalizer holds the ConfigMap. “1 left”, so team stays.
+    ko: 아니요. 죽은 API는 치웠지만 파이널라이저가 ConfigMap을 붙잡아요. “1개 남음”이라 team은 남아요.
   deeds:
-    - label: { en: Go back and put it on, ko: 되돌아가서 달기 }
+    - label: { en: Go back and put it in, ko: 되돌아가서 넣기 }
       at: 20s
       after: 25s
       rests: true
@@ -198,7 +198,7 @@ closing:
             - apiVersion: v1
               kind: ConfigMap
               metadata: { name: notes, namespace: team, finalizers: [example.com/backup] }
-    - label: { en: Then take it off, ko: 그다음 떼기 }
+    - label: { en: Then take the finalizer off, ko: 그다음 파이널라이저 떼기 }
       after: 10s
       rests: true
       because:

@@ -169,6 +169,7 @@ lesson:
     noteRef: C3
   - from: { moment: shrink }
     stop: 116s
+    show: [pods, claims, volumes, nodes]
     clauses:
       - en: You ask for two pods, and the last one goes.
         ko: 파드를 둘로 줄이면 마지막 파드가 나가요.
@@ -181,8 +182,8 @@ closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: Today disks are made and attached by a CSI driver, the storage vendor’s own program.
-    ko: 지금은 스토리지 업체의 프로그램인 CSI 드라이버가 디스크를 만들고 붙여요.
+    en: The disks that you saw were made and attached by the storage vendor’s own program, a CSI driver.
+    ko: 방금 본 디스크는 스토리지 업체의 프로그램인 CSI 드라이버가 만들고 붙였어요.
   challenge:
     en: Bring `db-2` back, or delete `db-1` once more. Which disk does each get?
     ko: "`db-2`를 되살리거나 `db-1`을 다시 지워 보세요. 어느 디스크를 받을까요?"
@@ -195,7 +196,7 @@ closing:
         en: db-2 has its old disk, which is much older than the pod. The claim kept it.
         ko: db-2는 파드보다 훨씬 오래된 옛 디스크를 받았어요. 클레임이 지켜 뒀어요.
       actions: [{ do: scale, object: statefulset/db, replicas: 3 }]
-    - label: { en: Delete db-1, ko: db-1 지우기 }
+    - label: { en: Or go back and delete db-1, ko: 또는 되돌아가서 db-1 지우기 }
       at: 116s
       after: 22s
       rests: true

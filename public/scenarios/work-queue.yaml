@@ -78,10 +78,10 @@ lesson:
     stop: 16600ms
     show: [changes, queue, keys, worker]
     clauses:
-      - en: "ReplicaSet `web` changes while a worker is on `blog`."
-        ko: "워커가 레플리카셋 `blog`를 보는 사이 `web`도 바뀌어요."
-      - en: "Only its key, the name, enters the work queue."
-        ko: "작업 큐에는 키, 곧 이름만 들어가요."
+      - en: "A controller’s worker is busy with the ReplicaSet `blog`."
+        ko: "컨트롤러의 워커가 레플리카셋 `blog`를 보고 있어요."
+      - en: "`web` changes too. Only its key, the name, enters the work queue."
+        ko: "`web`도 바뀌어요. 작업 큐에는 키, 곧 이름만 들어가요."
         when: 16600ms
     noteRef: C6
   - stop: 17150ms
@@ -177,17 +177,17 @@ closing:
   takeaway: *takeaway
   note: C6
   card:
-    en: Each controller has its own queue of keys. This one was given one slow worker; really it has five quick ones.
-    ko: 키를 담는 큐는 컨트롤러마다 따로 있어요. 여기서는 느린 워커 하나였지만 실제로는 빠른 워커가 다섯이에요.
+    en: Each controller has its own queue of keys. Its worker was slowed down here; a real look takes milliseconds.
+    ko: 키를 담는 큐는 컨트롤러마다 따로 있어요. 여기서는 워커를 느리게 했어요. 실제로는 몇 밀리초면 끝나요.
   challenge:
     en: Delete two of the nine pods while the worker is busy.
     ko: 워커가 바쁠 때 파드 아홉 중 둘을 지워 보세요.
   because:
-    en: One look found both missing. They have ended since, so the name is queued again.
-    ko: 한 번 보고 둘이 모자란 것을 알았어요. 그사이 두 파드가 끝나서 이름이 또 큐에 들어왔어요.
+    en: Two deletions, one look, two new pods.
+    ko: 둘을 지웠는데 한 번만 보고 둘을 새로 만들었어요.
   deeds:
     - label: { en: Delete two pods, ko: 파드 둘 지우기 }
       at: 40100ms
-      after: 1800ms
+      after: 2200ms
       rests: true
       actions: [{ do: delete, object: pod, selector: app=web, first: 2 }]

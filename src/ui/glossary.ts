@@ -149,6 +149,28 @@ export const TERMS: readonly Term[] = [
     lesson: 'quiet-controllers',
   },
   {
+    name: { en: 'condition', ko: '컨디션' },
+    does: {
+      en: 'says in an object’s status whether something holds, and why.',
+      ko: '오브젝트의 상태에 무엇이 참인지와 그 이유를 적어요.',
+    },
+    lesson: 'quiet-controllers',
+    topic: 'controllers',
+  },
+  {
+    name: { en: 'add-on', ko: '애드온' },
+    does: {
+      en: 'extends a cluster, and runs in pods like any app.',
+      ko: '여느 앱처럼 파드에서 돌면서 클러스터에 기능을 더해요.',
+    },
+    lesson: 'quiet-controllers',
+  },
+  {
+    name: { en: 'ConfigMap', ko: 'ConfigMap' },
+    does: { en: 'holds settings for pods.', ko: '파드가 읽을 설정을 담아요.' },
+    lesson: 'quiet-controllers',
+  },
+  {
     name: { en: 'endpoint', ko: '엔드포인트' },
     does: {
       en: 'names the address of one pod behind a Service.',

@@ -218,10 +218,10 @@ test('every message of one-binary can be drawn, that of a static pod too', () =>
 
 test.each([
   ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
-  ['work-queue', /2 missing API server Wait .* 9 wanted 7 there/],
+  ['work-queue', /\+2 pods web, in one look/],
   ['one-binary', /Copy 1 works .* Copy 2 cut off .* ✕/],
   ['node-dies', /^(?!.*Terminating).* FullDisruption .* Nothing is evicted.* silent for 6 min/],
-  ['quiet-controllers', /Services 1 left .* example.com\/backup in 1 resource instances$/],
+  ['quiet-controllers', /and more 1 left .* example.com\/backup in 1 resource instances$/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
 ])('%s tells the result of its task only when the picture has it', (id, result) => {

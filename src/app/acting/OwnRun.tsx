@@ -1,8 +1,13 @@
 import { tellAction } from '../../components/list';
 import { ownDeeds } from '../../store/store';
 import { useAnswer, useBranch } from '../../ui/asking';
+import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { buttonsOf, endsWithButton, ruleAt, tellDone, texts } from './branchTexts';
+
+const NextLesson = part(async () => ({
+  default: (await import('../lesson/Challenge')).NextLesson,
+}));
 
 /** In place of the lesson's sentence: what the viewer did, what that keeps from happening, and the way back. */
 export default function OwnRun() {
@@ -31,7 +36,8 @@ export default function OwnRun() {
           words.missed(missed.map((one) => tellAction(one, lang)).join(', '))}{' '}
         <button type="button" className="btn" onClick={() => void session.leaveOwnRun()}>
           {words.back}
-        </button>
+        </button>{' '}
+        {because && <NextLesson />}
       </p>
     </>
   );

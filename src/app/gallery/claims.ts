@@ -241,8 +241,8 @@ const controllers: readonly Claim[] = [
     code: 'C3',
     topic: { en: 'And many more controllers', ko: '그 밖의 컨트롤러' },
     claim: {
-      en: 'There are twelve more controllers, for Deployments, ReplicaSets, Jobs, namespaces and others.',
-      ko: '그 밖에 Deployment, ReplicaSet, Job, Namespace 등 열두 컨트롤러가 있다.',
+      en: 'There are many more controllers, for Deployments, ReplicaSets, Jobs, namespaces and others.',
+      ko: '그 밖에 Deployment, ReplicaSet, Job, Namespace 등 많은 컨트롤러가 있다.',
     },
     margin: null,
   },

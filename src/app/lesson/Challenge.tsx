@@ -1,8 +1,11 @@
 import './end.css';
+import { useEffect, useRef } from 'react';
 import { obstacleToActing } from '../../store/acting';
 import { ownDeeds } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { ruleAt } from '../acting/branchTexts';
+import { useNextLesson } from './LessonPage';
 import { texts } from './lessonTexts';
 import { Words } from './Sentence';
 
@@ -14,10 +17,15 @@ export default function Challenge() {
   const canAct = useOrreryState(obstacleToActing) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   const { session, store } = useOrrery();
+  const hasActed = useOrreryState((state) => ownDeeds(state).length > 0);
   // A deed shows nothing until time goes on.
   const isHeld = useOrreryState(
-    (state) => state.playback.state === 'paused' && ownDeeds(state).length > 0,
+    ({ playback, run, instant }) =>
+      hasActed && playback.state === 'paused' && !(run && ruleAt(run.input, instant.at)),
   );
+  const bar = useRef<HTMLParagraphElement>(null);
+  // Whoever came by the keyboard would find it behind a dozen stops.
+  useEffect(() => bar.current?.focus({ preventScroll: true }), []);
   if (task === undefined) return null;
   async function attempt({
     at,
@@ -36,15 +44,16 @@ export default function Challenge() {
     else session.play();
   }
   return (
-    <p className="challenge" role="status" lang={lang}>
+    <p className="challenge" role="status" lang={lang} ref={bar} tabIndex={-1}>
       <strong>{texts[lang].tryIt}</strong>{' '}
       <Words segments={renderNarration(task[lang], facts, lang)} lang={lang} />
-      {deeds?.map((deed) => (
+      {deeds?.map((deed, i) => (
         <button
           key={deed.label.en}
           type="button"
           className="btn deed"
-          disabled={!canAct && deed.at === null}
+          // Behind a deed that goes to its own instant, one without is the next move.
+          disabled={deed.at === null && (!canAct || (!hasActed && deeds[i - 1]?.at != null))}
           onClick={() => void attempt(deed)}
         >
           {deed.label[lang]}
@@ -57,5 +66,18 @@ export default function Challenge() {
         </button>
       </span>
     </p>
+  );
+}
+
+/** The way on, once a task has shown its result. */
+export function NextLesson() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const next = useNextLesson();
+  return (
+    next !== null && (
+      <a className="btn primary" href={`#/s/${next.id}`}>
+        {texts[lang].nextLesson}
+      </a>
+    )
   );
 }

@@ -182,7 +182,7 @@ function press(stage: HTMLElement | null, what: string, number: number): void {
 }
 
 /** null = this was the last one, or it is not known yet. */
-function useNextLesson(): CatalogueEntry | null {
+export function useNextLesson(): CatalogueEntry | null {
   const { library } = useOrrery();
   const id = useOrreryState(({ run }) => run?.input.scenario.id);
   const [next, setNext] = useState<CatalogueEntry | null>(null);

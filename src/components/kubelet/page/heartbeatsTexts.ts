@@ -26,7 +26,7 @@ const en = {
   beats:
     'Each stroke is a sign of life that arrived: a renewal of the node’s Lease, or now and then its whole status.',
   silentFor: (time: string) => `silent for ${time}`,
-  replacedAfter: (time: string) => `replaced after ${time}`,
+  replacedAfter: (time: string) => `pod replaced after ${time}`,
   stopwatch: (node: string) => `Counted from the last sign of life that arrived from ${node}.`,
   grace: (time: string) =>
     pair(
@@ -144,7 +144,7 @@ const ko: Words = {
   node: '머신이에요. kubelet이 살아 있다고 API 서버에 알려요.',
   beats: '세로줄은 도착한 생존 신호예요. 노드의 리스 갱신이고, 가끔은 전체 상태 보고예요.',
   silentFor: (time) => `${time}째 조용함`,
-  replacedAfter: (time) => `${time} 만에 대체`,
+  replacedAfter: (time) => `${time} 만에 파드 대체`,
   stopwatch: (node) => `${node}에서 마지막 생존 신호가 온 때부터 쟀어요.`,
   grace: (time) =>
     pair(
