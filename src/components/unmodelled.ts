@@ -178,6 +178,18 @@ const GAPS: readonly Gap[] = [
     ],
   },
   {
+    at: /^Service\.metadata\.annotations\.service\.kubernetes\.io\/topology-(mode|aware-hints)$/,
+    unless: (mode) => !/^auto$/i.test(mode),
+    en: () => [
+      'Hints by the share of each zone are not modelled, so these endpoints get none',
+      'spec.trafficDistribution gives hints',
+    ],
+    ko: () => [
+      '존의 비중에 따른 힌트는 모델에 없어서 엔드포인트에 힌트가 붙지 않아요',
+      'spec.trafficDistribution을 쓰면 힌트가 붙어요',
+    ],
+  },
+  {
     at: /^APIService\.spec\.service\.name$/,
     unless: isLeftBehind,
     en: (name) => [

@@ -469,6 +469,7 @@ export interface Service extends KubeObject {
     readonly loadBalancerClass?: string;
     readonly loadBalancerIP?: string;
     readonly publishNotReadyAddresses?: boolean;
+    readonly externalTrafficPolicy?: 'Cluster' | 'Local';
     readonly trafficDistribution?: string;
     readonly selector?: Labels;
     readonly ports?: readonly {

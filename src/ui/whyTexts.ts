@@ -129,9 +129,15 @@ const en: WhyTexts = {
     podPulls: (v) => `${v.node} pulls the image.`,
     podStarts: (v) => `${v.node} starts the container.`,
     podNotReady: () => 'Not all of its containers are ready.',
+    podBehindGate: () =>
+      'Its containers are ready. Whoever has given it a readiness gate has not opened that.',
     podUntold: () => 'It is ready. The API server has not heard of that yet.',
     objectMade: (v) => `${v.who} has made ${v.what}.`,
     objectEnds: (v) => `${v.who} has deleted ${v.what}. It still gets time to end.`,
+    objectHeld: (v) =>
+      `${v.who} has deleted ${v.what}. It stays until its finalizers are taken off: ${v.finalizers}.`,
+    objectUnconfirmed: (v) =>
+      `${v.who} has deleted ${v.what}. Its time is over, but no kubelet confirms its end. It stays until ${v.node} answers again, is deleted or is tainted out-of-service.`,
     objectGone: (v) => `${v.who} has deleted ${v.what}. Nothing is left of it.`,
   },
   reason: {
@@ -291,10 +297,15 @@ const ko: WhyTexts = {
     podPulls: (v) => `${p(v.node, '이/가')} 이미지를 받고 있어요.`,
     podStarts: (v) => `${p(v.node, '이/가')} 컨테이너를 시작해요.`,
     podNotReady: () => '아직 준비되지 않은 컨테이너가 있어요.',
+    podBehindGate: () => '컨테이너는 준비됐어요. 준비 게이트를 단 쪽이 아직 열어 주지 않았어요.',
     podUntold: () => '준비됐어요. API 서버가 아직 그 소식을 듣지 못했어요.',
     objectMade: (v) => `${p(v.who, '이/가')} ${p(v.what, '을/를')} 만들었어요.`,
     objectEnds: (v) =>
       `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 남아 있어요.`,
+    objectHeld: (v) =>
+      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 파이널라이저가 떨어질 때까지 남아요: ${v.finalizers}.`,
+    objectUnconfirmed: (v) =>
+      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 지났지만 끝났다고 확인해 주는 kubelet이 없어요. ${v.node} 노드가 다시 답하거나, 지워지거나, out-of-service 테인트를 받을 때까지 남아요.`,
     objectGone: (v) =>
       `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 이제 남은 것이 없어요.`,
   },

@@ -280,6 +280,7 @@ describe('further causes', () => {
       { terminationGracePeriodSeconds: 1 },
       { env: args.map((name) => ({ name })) },
     );
+  const proxy = { name: 'proxy', image: 'shop:1', command: ['sleep', 'infinity'] };
   const { check, why, course, drawn } = run({
     until: '25s',
     cluster: {
@@ -297,6 +298,15 @@ describe('further causes', () => {
       make('Job', 'lost', { backoffLimit: 0 }, {}, { image: 'broken:1' }),
       make('ReplicaSet', 'gated', {}, { schedulingGates: [{ name: 'a' }] }),
       make('ReplicaSet', 'typo', {}, { schedulerName: 'typo' }),
+      make('ReplicaSet', 'balanced', {}, { readinessGates: [{ conditionType: 'a.io/lb' }] }),
+      make('Job', 'meshed', {}, { containers: [{ name: 'main', image: 'broken:1' }, proxy] }),
+      make('ReplicaSet', 'early', {}, { initContainers: [proxy] }),
+      make('StatefulSet', 'mended', {}, {}, { image: 'agent:1' }),
+      {
+        ...make('Job', 'leap'),
+        kind: 'CronJob',
+        spec: { schedule: '0 0 30 2 *', jobTemplate: { spec: make('Job', 'leap').spec } },
+      },
       make('ReplicaSet', 'slow', { minReadySeconds: 60 }),
       make('ReplicaSet', 'env', {}, {}, { envFrom: [{ configMapRef: { name: 'none' } }] }),
       make(
@@ -319,6 +329,7 @@ describe('further causes', () => {
         do: 'apply',
         objects: [
           canary(['B']),
+          make('StatefulSet', 'mended'),
           make('Deployment', 'gpu', {}, {}, { resources: { limits: { 'example.com/gpu': 1 } } }),
           make('Deployment', 'hooked'),
           make('Job', 'nobody', {}, { serviceAccountName: 'none' }),
@@ -345,6 +356,11 @@ describe('further causes', () => {
     ['statefulset/canary', 21, 'partition', '', 'partition: 1'],
     ['replicaset/gated', 21, 'gated', 'Pod', 'SchedulingGated'],
     ['replicaset/typo', 21, 'unjudged', 'Pod', ''],
+    ['replicaset/balanced', 21, 'readinessGate', 'Pod', 'ReadinessGatesNotReady'],
+    ['job/meshed', 21, 'outlived', 'Pod', ''],
+    ['replicaset/early', 21, 'initializing', 'Pod', ''],
+    ['statefulset/mended', 21, 'outdated image', 'Pod', 'agent:1'],
+    ['cronjob/leap', 21, 'never', '', 'InvalidSchedule'],
     ['replicaset/slow', 21, 'warming', 'Pod', ''],
     ['replicaset/env', 21, 'config', 'Pod', 'configmap "none" not found'],
     ['replicaset/mount', 21, 'mount', 'Pod', 'FailedMount'],
@@ -352,6 +368,18 @@ describe('further causes', () => {
     ['deployment/late', 24, 'noLeader', 'kube-controller-manager', 'holderIdentity: controller-manager_'],
     ['replicaset/env', 24, 'nodeSilent', 'Pod Node', ''],
   ])('%s at %d s: %s', check);
+
+  test('a pod that is deleted on a silent node keeps its place', () => {
+    run({
+      until: '14s',
+      cluster: { etcd: { members: 1 }, nodes: [{ name: 'node-a', images: ['shop:1'] }] },
+      objects: [make('StatefulSet', 'db')],
+      timeline: [
+        { at: '11s', do: 'crash', target: 'node-a' },
+        { at: '12s', do: 'delete', object: 'pod/db-0' },
+      ],
+    }).check('statefulset/db', 13, 'unconfirmed', 'Pod Node', '');
+  });
 
   test('each link leads to the instant since which it is so', () => {
     expect(

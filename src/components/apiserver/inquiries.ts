@@ -1,7 +1,7 @@
 import type { EntityId, EventId } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
 import { sinceStart } from '../../kube/time';
-import type { Condition, KubeEvent, KubeObject } from '../../kube/types';
+import type { Condition, KubeEvent, KubeObject, Pod } from '../../kube/types';
 import type { Answers, ClusterWorld, Moment, Past } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { newest } from '../etcd/mvcc/keys';
@@ -21,7 +21,7 @@ import { agesAt } from './sim/table';
 import type { AuditEvent } from './types';
 
 /** Who has made an object, and who ends it. */
-type Sentence = 'objectMade' | 'objectEnds' | 'objectGone';
+type Sentence = 'objectMade' | 'objectEnds' | 'objectHeld' | 'objectUnconfirmed' | 'objectGone';
 type ReasonCode = 'wantedIt' | 'endsIt' | 'terminating' | 'terminated' | 'forgotten';
 type Why = Explanation<Sentence, ReasonCode>;
 type Reason = ReasonOf<ReasonCode>;
@@ -244,7 +244,7 @@ function explainMade({ history, step }: Moment, id: string): Why | null {
 }
 
 /** Who wanted it to end, and what has become of that. */
-function explainEnd({ history, step, world }: Moment, id: string): Why | null {
+function explainEnd({ history, step, world, at }: Moment, id: string): Why | null {
   const changes = changesOf(history, step, id);
   // Before it, there may have been another one of the same name.
   const own = changes.slice(changes.findLastIndex(isCreation));
@@ -256,7 +256,7 @@ function explainEnd({ history, step, world }: Moment, id: string): Why | null {
   const { event, because } = decisionOf(history, first);
   const who = nameOfClient(first.client);
   const node = short(own.find(({ client }) => client.startsWith('kubelet/'))?.client ?? '');
-  const isGone = storedIn(world, kind, id) === null;
+  const left = storedIn(world, kind, id);
   const steps = [reason(history, 'endsIt', who, event)];
   for (const state of ['terminating', 'terminated'] as const) {
     const reached = lastNoted(
@@ -268,14 +268,27 @@ function explainEnd({ history, step, world }: Moment, id: string): Why | null {
     );
     if (reached !== null && reached > event) steps.push(reason(history, state, node, reached));
   }
-  if (isGone)
+  if (left === null)
     steps.push(reason(history, 'forgotten', short(answererOf(history, last)), last.answered));
-  return explanation(
-    isGone ? 'objectGone' : 'objectEnds',
-    { who, what: nameIn(id) },
-    because,
-    steps,
-  );
+  const values = {
+    who,
+    what: nameIn(id),
+    finalizers: (left?.metadata.finalizers ?? []).join(', '),
+    node: (left as Partial<Pod> | null)?.spec?.nodeName ?? '',
+  };
+  const now = (history.watched.cluster.kube?.epoch ?? 0) + at;
+  return explanation(left === null ? 'objectGone' : delayOf(left, now), values, because, steps);
+}
+
+/** A kubelet that is heard confirms a pod's end well within this, once its grace period is over. */
+const CONFIRMING = 10_000_000;
+
+/** Why something that is deleted is still there; `now` = microseconds since 1970. */
+function delayOf({ kind, metadata }: KubeObject, now: number): Sentence {
+  const { deletionTimestamp = '', deletionGracePeriodSeconds: grace = 0, finalizers } = metadata;
+  if (kind === 'Pod' && grace > 0)
+    return sinceStart(0, deletionTimestamp) + CONFIRMING < now ? 'objectUnconfirmed' : 'objectEnds';
+  return finalizers?.length ? 'objectHeld' : 'objectEnds';
 }
 
 /** A kubelet is called as its node is. */

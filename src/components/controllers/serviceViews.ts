@@ -76,10 +76,18 @@ interface Miss {
 }
 
 interface Balancer {
-  readonly state: 'there' | 'noCloud' | 'foreign' | 'refused' | 'ordered' | 'unheard' | 'going';
+  readonly state:
+    | 'there'
+    | 'local'
+    | 'noCloud'
+    | 'foreign'
+    | 'refused'
+    | 'ordered'
+    | 'unheard'
+    | 'going';
   /** '' = pending. */
   readonly address: string;
-  /** As the provider has them. */
+  /** As the provider has them; under `externalTrafficPolicy: Local` those that have a pod to answer. */
   readonly hosts: readonly string[];
   /** Verbatim: the warning that is its newest news. */
   readonly warning: string;
@@ -145,7 +153,7 @@ function serviceOf(run: Run, service: Service): ServiceView {
     misses,
     cause,
     detail,
-    balancer: service.spec.type === 'LoadBalancer' ? balancerOf(run, service) : null,
+    balancer: service.spec.type === 'LoadBalancer' ? balancerOf(run, service, chosen) : null,
   };
 }
 
@@ -226,7 +234,7 @@ function causeOf(
   return [living.some((pod) => isListed(pod, false)) ? 'notReady' : 'noAddress'];
 }
 
-function balancerOf(run: Run, service: Service): Balancer {
+function balancerOf(run: Run, service: Service, chosen: readonly Pod[]): Balancer {
   const [ingress] = service.status?.loadBalancer?.ingress ?? [];
   const address = ingress?.ip ?? ingress?.hostname ?? '';
   // Each new try says that it begins: the refusal stands until one has succeeded.
@@ -235,14 +243,18 @@ function balancerOf(run: Run, service: Service): Balancer {
   const warning = result?.type === 'Warning' ? `${result.reason}: ${plainly(result)}` : '';
   const provider = run.moment.world.entities.get(PROVIDER)?.state as ProviderState | undefined;
   const made = provider?.loadBalancers.findLast((one) => one.service === keyOf(service));
+  const isLocal = service.spec.externalTrafficPolicy === 'Local';
+  const hosts = (made?.hosts ?? []).filter(
+    (host) => !isLocal || chosen.some((pod) => pod.spec.nodeName === host && isReady(pod)),
+  );
   function state(): Balancer['state'] {
     if (service.metadata.deletionTimestamp) return 'going';
-    if (address !== '') return 'there';
+    if (address !== '') return isLocal ? 'local' : 'there';
     if ('loadBalancerClass' in service.spec) return 'foreign';
     if (provider === undefined) return 'noCloud';
     return warning ? 'refused' : said.length > 0 ? 'ordered' : 'unheard';
   }
-  return { state: state(), address, warning, hosts: made?.hosts ?? [] };
+  return { state: state(), address, warning, hosts };
 }
 
 export interface NamespaceView {

@@ -28,7 +28,7 @@ import { hasEnded, isActive, isReady, untilAvailable } from './sim/pods';
 export interface Shortfall {
   readonly cause: Cause;
   /** The rule by which that cause holds more up than itself. */
-  readonly rule?: 'predecessor' | 'rolling' | 'recreating' | 'forbidden';
+  readonly rule?: 'predecessor' | 'rolling' | 'recreating' | 'forbidden' | 'outdated';
   readonly values: Values;
   readonly witnesses: readonly Witness[];
   /** All causes that its pods have, each with one of them; the first was followed. */
@@ -41,6 +41,7 @@ export interface Shortfall {
 
 /** What will not pass by itself comes first. */
 const OF_PODS = [
+  'unconfirmed',
   'nodeSilent',
   'claimMissing',
   'claimUnbound',
@@ -52,12 +53,14 @@ const OF_PODS = [
   'diskHeld',
   'outOfMemory',
   'killedByProbe',
+  'outlived',
   'crashes',
   'probe',
   'readinessGate',
   'unjudged',
   'attaching',
   'ending',
+  'initializing',
   'starting',
   'warming',
 ] as const;
@@ -83,6 +86,7 @@ export type Cause =
   | 'complete'
   | 'notDue'
   | 'missed'
+  | 'never'
   | 'managed'
   | 'whole';
 
@@ -203,6 +207,34 @@ export function partitionOf({ spec }: Counted): number {
 }
 
 function ofStatefulSet(scope: Scope, set: Counted): Shortfall {
+  const why = ofOrdinals(scope, set);
+  const pod = why.witnesses.find(({ object }) => object.kind === 'Pod')?.object;
+  const { podManagementPolicy, updateStrategy } = set.spec ?? {};
+  // Its controller waits for it before it looks at any version (kubernetes#67250).
+  const isOutdated =
+    pod !== undefined &&
+    OF_TEMPLATE.includes(why.cause) &&
+    podManagementPolicy !== 'Parallel' &&
+    updateStrategy?.type !== 'OnDelete' &&
+    ordinalsOf(set).indexOf(pod.metadata.name) >= partitionOf(set) &&
+    hashOf(pod) !== set.status?.updateRevision;
+  return isOutdated ? { ...why, rule: 'outdated' } : why;
+}
+
+/** What another template may mend. */
+const OF_TEMPLATE: readonly Cause[] = [
+  'unschedulable',
+  'image',
+  'config',
+  'mount',
+  'outOfMemory',
+  'killedByProbe',
+  'crashes',
+  'probe',
+  'readinessGate',
+];
+
+function ofOrdinals(scope: Scope, set: Counted): Shortfall {
   const pods = new Map(podsOf(scope, set).map((pod) => [pod.metadata.name, pod]));
   const names = ordinalsOf(set);
   const gap = names.findIndex((name) => !pods.has(name));
@@ -272,6 +304,8 @@ function ofCronJob(scope: Scope, cron: Counted): Shortfall {
   const { retryAt } = scope.workOn(cron);
   const said = scope.eventsOf(cron).at(-1);
   const own = witness(cron, ({ spec }) => `spec.schedule: ${spec?.schedule}`);
+  if (/^(Invalid|Unparseable)Schedule$/.test(said?.reason ?? '') && retryAt === null)
+    return found('never', { ...own, event: said });
   if (said?.reason === 'MissSchedule')
     return { ...found('missed', { ...own, event: said }), retryAt };
   const job = scope.childrenOf(cron, 'Job').at(-1);
@@ -365,7 +399,10 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   const told = (cause: Cause, event?: KubeEvent, says?: (one: Pod) => string) =>
     found(cause, { ...witness(pod, says), event }, { node: nodeName });
   if (nodeName !== '' && !(node && isReady(node) && scope.isTended(nodeName)))
-    return above(told('nodeSilent'), node ? [conditional(node, 'Ready')] : []);
+    return above(
+      told(pod.metadata.deletionTimestamp ? 'unconfirmed' : 'nodeSilent'),
+      node ? [conditional(node, 'Ready')] : [],
+    );
   if (!isActive(pod))
     return told('ending', last(/^Killing/), ({ metadata }) =>
       (metadata.finalizers ?? []).join(', '),
@@ -375,6 +412,9 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   const waits = waitingOf(pod);
   if (/^\w*Image/.test(waits)) return told('image', last(/^Failed Failed to pull/), waitingOf);
   if (/^CreateContainer/.test(waits)) return told('config', undefined, waitingOf);
+  const [ended, survivor] = outlivedIn(pod);
+  if (ended && survivor)
+    return found('outlived', witness(pod), { container: ended.name, by: survivor.name });
   const unready = unreadyOf(pod);
   const wasKilled = last(/^Killing .* failed \w+ probe/) !== undefined;
   // What a probe has killed may run again. It is over that when it has lasted twice as long as the last time.
@@ -397,7 +437,22 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
   if (events.at(-1)?.reason === 'FailedMount') return told('mount', events.at(-1));
   if (readinessGates.length > 0 && conditionOf(pod, 'ContainersReady')?.status === 'True')
     return found('readinessGate', conditional(pod, 'Ready'));
+  const init = pod.status.initContainerStatuses?.find(
+    ({ state, ready }) => state.running && !ready,
+  );
+  if (init) return found('initializing', witness(pod), { container: init.name });
   return told('starting', events.at(-1));
+}
+
+/** A container that has ended for good, and one that keeps the pod from ending. */
+function outlivedIn({ spec: { restartPolicy = 'Always' }, status }: Pod) {
+  const all = restartPolicy === 'Always' ? [] : (status.containerStatuses ?? []);
+  return [
+    all.find(
+      ({ state: { terminated: end } }) => end && (restartPolicy === 'Never' || !end.exitCode),
+    ),
+    all.find(({ state }) => state.running),
+  ] as const;
 }
 
 /** null = it waits for none. */

@@ -183,7 +183,7 @@ function surveyed(watch: Watch, record: NodeRecord) {
 
 function taintsOf(node: Node): string {
   const closing = (node.spec?.taints ?? []).filter(
-    ({ key, effect }) => effect === 'NoSchedule' && /\/(unreachable|not-ready)$/.test(key),
+    ({ key, effect }) => effect === 'NoSchedule' && /\/(unreachable|not-ready|shutdown)$/.test(key),
   );
   return [...noExecuteTaints(node), ...closing].map((one) => `${one.key}:${one.effect}`).join(' ');
 }

@@ -38,6 +38,7 @@ function stateOf(kube: KubeSpec, seed: number): KubectlState {
     seed,
     connection: connect(certificate('kubernetes-admin', 'system:masters'), apiServersOf(kube)),
     objects: kube.objects,
+    awaited: kube.cloud === undefined ? 0 : kube.kubelets.length,
     files: SortedMap.of(),
     commands: [],
   };

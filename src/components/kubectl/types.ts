@@ -12,6 +12,8 @@ export interface KubectlState extends ProcessState {
   readonly connection: Connection;
   /** What is applied as soon as the API server answers. */
   readonly objects: readonly Manifest[];
+  /** Nodes that a cloud has to open before that. */
+  readonly awaited: number;
   /** In the order in which they were typed. */
   readonly commands: readonly Running[];
   /** What `kubectl get -o yaml` has written, by the names of the files. */

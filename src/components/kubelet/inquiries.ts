@@ -16,6 +16,7 @@ type Sentence =
   | 'podPulls'
   | 'podStarts'
   | 'podNotReady'
+  | 'podBehindGate'
   | 'podUntold';
 type ReasonCode = 'saidLast' | 'containerWaits' | 'containerEnded' | 'probeFails' | 'probeAwaited';
 type Why = Explanation<Sentence, ReasonCode>;
@@ -73,9 +74,11 @@ function stateOf(
     case 'starting':
       return ['podStarts', container];
     default:
-      return isTrue(status.conditions, 'Ready')
-        ? ['podUntold', '']
-        : ['podNotReady', status.conditions?.find(({ type }) => type === 'Ready')?.message ?? ''];
+      if (isTrue(status.conditions, 'Ready')) return ['podUntold', ''];
+      return [
+        isTrue(status.conditions, 'ContainersReady') ? 'podBehindGate' : 'podNotReady',
+        status.conditions?.find(({ type }) => type === 'Ready')?.message ?? '',
+      ];
   }
 }
 

@@ -116,6 +116,7 @@ type Trouble =
   | 'noClass'
   | 'noVolume'
   | 'ordered'
+  | 'declined'
   | 'released'
   | 'doomed'
   | 'failed'
@@ -221,7 +222,9 @@ function rowOf(chain: Chain): DiskRow {
     ...absent(`node/${name}`, { cause: 'direct' }),
     status: 'mounted',
   }));
-  const isWanting = ['named', 'noClass', 'noVolume', 'ordered'].includes(claims[0]?.cause ?? '');
+  const isWanting = ['named', 'noClass', 'noVolume', 'ordered', 'declined'].includes(
+    claims[0]?.cause ?? '',
+  );
   const remedy = claim && isWanting && volumeFor(run, claim);
   return {
     key,
@@ -304,9 +307,10 @@ function ofClaim({ run, pods, volumes }: Chain, claim: Claim): Finding {
   const maker = claim.metadata.annotations?.['volume.beta.kubernetes.io/storage-provisioner'];
   if (isDelayed && !claim.metadata.annotations?.[SELECTED_NODE] && (isMade || fitting.length > 0))
     return { cause: 'consumer', by: classOf(claim), said };
+  const hasFailed = events.some(({ message }) => message?.startsWith('failed to provision'));
   if (isMade)
     return {
-      cause: 'ordered',
+      cause: hasFailed ? 'declined' : 'ordered',
       by: maker ?? kind.provisioner,
       said,
       absent: ifStopped(run, 'provisioner'),

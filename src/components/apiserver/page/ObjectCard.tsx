@@ -1,5 +1,5 @@
 import { claimsOf } from '../../../kube/storage';
-import type { ContainerStatus, KubeObject, Pod } from '../../../kube/types';
+import type { ContainerStatus, KubeObject, Pod, PodDisruptionBudget } from '../../../kube/types';
 import { select } from '../../../store/store';
 import { useIsStill, useObject } from '../../../ui/asking';
 import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
@@ -60,6 +60,7 @@ export default function ObjectCard({ id }: { id: string }) {
       {WORKLOAD.test(id) && <WhyShort id={id} />}
       {hasDisk(object) && <WhyDisk id={id} />}
       {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
+      {object !== null && <Verdict object={object} words={words} />}
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
@@ -105,6 +106,39 @@ function hasDisk(object: KubeObject | null): boolean {
     ? claimsOf(object).length > 0
     : /^(Persistent)?Volume/.test(object?.kind ?? '');
 }
+
+/** What a budget, an autoscaler or a node holds up, by its own status. */
+function Verdict({ object, words: { verdicts } }: { object: KubeObject; words: ObjectTexts }) {
+  const { kind, status } = object as KubeObject & Pick<Partial<PodDisruptionBudget>, 'status'>;
+  const lacking = status?.conditions?.find(
+    (one) => DECISIVE[kind]?.includes(one.type) && one.status !== 'True',
+  );
+  function sentence(): string {
+    if (kind === 'PodDisruptionBudget' && status !== undefined) {
+      if (lacking?.reason === 'SyncFailed') return verdicts.uncounted;
+      const { disruptionsAllowed: allowed, currentHealthy, desiredHealthy } = status;
+      return `${verdicts.healthy(currentHealthy, desiredHealthy)} ${verdicts.allows(allowed)}`;
+    }
+    if (lacking === undefined) return '';
+    if (kind !== 'Node') return verdicts.idle;
+    return lacking.status === 'Unknown' ? verdicts.silent : verdicts.unready;
+  }
+  return (
+    sentence() !== '' && (
+      <section data-verdict>
+        <p>{sentence()}</p>
+        {lacking?.message && <code lang="en">{lacking.message}</code>}
+      </section>
+    )
+  );
+}
+
+/** Conditions without which an object of that kind holds something up. */
+const DECISIVE: Readonly<Record<string, readonly string[]>> = {
+  PodDisruptionBudget: ['DisruptionAllowed'],
+  HorizontalPodAutoscaler: ['AbleToScale', 'ScalingActive'],
+  Node: ['Ready'],
+};
 
 /** Each of them is there only where it has something to tell. */
 function Whys(props: { id: string; object: KubeObject | null; words: ObjectTexts }) {

@@ -10,6 +10,18 @@ export const texts = {
     whyNode: (node: string) => `Why on ${node}?`,
     whyThere: 'Why is it there?',
     pauseForWhy: 'Pause to see why it is as it is.',
+    verdicts: {
+      healthy: (have: number, need: number) => `Healthy pods: ${have}. It insists on ${need}.`,
+      allows: (count: number): string =>
+        count === 0
+          ? 'So no healthy pod may be evicted, and a drain waits until there is one more.'
+          : `So ${count} may be evicted, but never one that a second budget selects as well.`,
+      uncounted: 'It cannot tell how many pods there should be, so it allows no eviction.',
+      idle: 'It does not scale now, and says why:',
+      silent:
+        'Its kubelet is not heard: the machine may be dead, or only cut off. It gets no new pods, and the view “Heartbeats” shows when the old ones are evicted.',
+      unready: 'Its kubelet says that it is not ready, so it gets no new pods.',
+    },
     unmodelled: 'Not modelled yet',
     facts: 'As kubectl get prints it',
     containers: 'Containers',
@@ -26,6 +38,19 @@ export const texts = {
     whyNode: (node: string) => `왜 ${node}일까요?`,
     whyThere: '왜 있을까요?',
     pauseForWhy: '일시 정지하면 왜 이런 상태인지 볼 수 있어요.',
+    verdicts: {
+      healthy: (have: number, need: number) =>
+        `정상인 파드는 ${have}개이고, 적어도 ${need}개를 요구해요.`,
+      allows: (count: number) =>
+        count === 0
+          ? '그래서 정상인 파드는 축출할 수 없고, 하나 더 생길 때까지 drain이 기다려요.'
+          : `그래서 ${count}개를 축출할 수 있어요. 다른 예산에도 걸린 파드는 축출할 수 없어요.`,
+      uncounted: '파드가 몇 개여야 하는지 알 수 없어서 축출을 허용하지 않아요.',
+      idle: '지금은 크기를 조절하지 않아요. 이유는 이래요.',
+      silent:
+        'kubelet의 소식이 없어요. 머신이 죽었을 수도, 끊겼을 뿐일 수도 있어요. 새 파드는 오지 않고, 있던 파드가 언제 축출되는지는 “생존 신호” 보기에 나와요.',
+      unready: 'kubelet이 준비되지 않았다고 알려서 새 파드가 오지 않아요.',
+    },
     unmodelled: '아직 모델에 없는 것',
     facts: 'kubectl get이 보여 주는 대로',
     containers: '컨테이너',

@@ -79,6 +79,8 @@ export const texts = {
       retry: 'Its key waits in the controller’s queue until then.',
     },
     causes: {
+      unconfirmed:
+        'pod {{name}} is deleted, but {{node}} is silent and confirms no end: its place stays taken until that node answers again, is deleted or is tainted out-of-service',
       nodeSilent: 'pod {{name}} is on {{node}}, whose kubelet does not report it ready',
       claimMissing: 'pod {{name}} needs the claim {{by}}, which does not exist',
       claimUnbound: 'pod {{name}} waits for its claim {{by}}, which has no volume',
@@ -91,6 +93,9 @@ export const texts = {
       mount: 'a volume of pod {{name}} cannot be mounted',
       outOfMemory: 'a container of pod {{name}} was killed for using too much memory',
       killedByProbe: 'the kubelet stops a container of pod {{name}} because it fails its probe',
+      outlived:
+        'container {{container}} of pod {{name}} has ended, but {{by}} still runs, and a pod ends only with all its containers; a sidecar belongs among the initContainers, with restartPolicy: Always',
+      initializing: 'pod {{name}} waits until its init container {{container}} is done',
       crashes: 'a container of pod {{name}} starts but does not stay up',
       probe: 'pod {{name}} runs but fails its probe',
       readinessGate: 'pod {{name}} runs but waits for its readiness gate',
@@ -118,6 +123,7 @@ export const texts = {
       complete: 'Job {{name}} is complete',
       notDue: 'CronJob {{name}} waits for its next time',
       missed: 'CronJob {{name}} has missed its time by more than startingDeadlineSeconds',
+      never: 'the schedule of CronJob {{name}} names no time that ever comes',
       managed: 'Job {{name}} is left to another controller, which does not run here',
       whole: 'nothing is missing: as many pods are ready as are wanted',
     },
@@ -125,6 +131,8 @@ export const texts = {
       predecessor: 'pod {{next}} is made only when {{before}} is ready, and',
       rolling: 'no old pod may go until a new one is available, and',
       recreating: 'new pods come only when all old ones have gone, and',
+      outdated:
+        'the template has changed, but a pod that is not ready is not replaced until you delete it, and',
       forbidden: 'no Job may begin while the last one runs, and',
     },
     terms: {
@@ -230,6 +238,8 @@ export const texts = {
       retry: '그때까지 키가 컨트롤러의 큐에서 기다려요.',
     },
     causes: {
+      unconfirmed:
+        '{{name}} 파드는 지워졌지만 {{node}} 노드가 조용해서 끝났다는 확인이 없어요. 노드가 다시 답하거나, 지워지거나, out-of-service 테인트를 받을 때까지 자리가 비지 않아요',
       nodeSilent: '{{name}} 파드가 있는 {{node}} 노드에서 준비됐다는 보고가 오지 않아요',
       claimMissing: '{{name}} 파드에 필요한 {{by}} 클레임이 없어요',
       claimUnbound: '{{name}} 파드가 기다리는 {{by}} 클레임에 볼륨이 없어요',
@@ -242,6 +252,9 @@ export const texts = {
       mount: '{{name}} 파드의 볼륨을 마운트할 수 없어요',
       outOfMemory: '{{name}} 파드의 컨테이너가 메모리를 너무 많이 써서 강제 종료됐어요',
       killedByProbe: '{{name}} 파드의 컨테이너가 프로브에 실패해서 kubelet이 종료시켜요',
+      outlived:
+        '{{name}} 파드의 {{container}} 컨테이너는 끝났지만 {{by}} 컨테이너가 아직 돌아요. 파드는 컨테이너가 모두 끝나야 끝나요. 사이드카는 restartPolicy: Always를 붙여 initContainers에 적으세요',
+      initializing: '{{name}} 파드는 초기화 컨테이너 {{container}}의 일이 끝나기를 기다려요',
       crashes: '{{name}} 파드의 컨테이너가 시작했다가 끝나 버려요',
       probe: '{{name}} 파드가 실행 중이지만 프로브에 실패해요',
       readinessGate: '{{name}} 파드가 실행 중이지만 준비 게이트를 기다려요',
@@ -269,6 +282,7 @@ export const texts = {
       complete: '{{name}} 잡이 완료됐어요',
       notDue: '{{name}} 크론잡이 다음 시각을 기다려요',
       missed: '{{name}} 크론잡이 시각을 startingDeadlineSeconds보다 오래 놓쳤어요',
+      never: '{{name}} 크론잡의 스케줄에 맞는 시각은 오지 않아요',
       managed: '{{name}} 잡은 여기에 없는 다른 컨트롤러가 맡아요',
       whole: '모자란 것이 없어요. 원하는 만큼 파드가 준비됐어요',
     },
@@ -276,6 +290,7 @@ export const texts = {
       predecessor: '{{next}} 파드는 {{before}} 파드가 준비돼야 만들어지는데,',
       rolling: '새 파드를 쓸 수 있어야 옛 파드를 뺄 수 있는데,',
       recreating: '옛 파드가 모두 사라져야 새 파드를 만드는데,',
+      outdated: '템플릿은 바뀌었지만 준비되지 않은 파드는 직접 지워야 새것으로 바뀌는데,',
       forbidden: '앞의 잡이 끝나야 새 잡을 시작하는데,',
     },
     terms: {

@@ -1,13 +1,18 @@
 import { isSameJson } from '../../../kernel/json';
-import { keyOf } from '../../../kube/api';
+import { keyOf, pathOf } from '../../../kube/api';
 import { withAllowance } from '../../../kube/budgets';
 import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
 import { sinceStart, timestamp } from '../../../kube/time';
-import type { PodDisruptionBudget as Budget, Pod } from '../../../kube/types';
+import type {
+  PodDisruptionBudget as Budget,
+  KubeObject,
+  OwnerReference,
+  Pod,
+} from '../../../kube/types';
 import { controllerOf, known, knownIn, resolved } from './caches';
 import { partOf } from './deployment/rollout';
-import { updating } from './owning';
+import { servedAs, updating } from './owning';
 import { isReady } from './pods';
 import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
@@ -41,7 +46,7 @@ function* sync(job: SyncContext<null>): Sync {
     selects(budget.spec.selector, metadata.labels),
   );
   if (pods.length === 0) job.report(budget, 'Normal', 'NoPods', 'No matching pods found');
-  const expected = expectedOf(job, budget, pods);
+  const expected = yield* expectedOf(job, budget, pods);
   const time = timestamp(job.epoch, job.now);
   let next: Budget;
   if (typeof expected === 'string') {
@@ -57,7 +62,11 @@ function* sync(job: SyncContext<null>): Sync {
 }
 
 /** How many pods there ought to be, or why nobody can tell. A share needs the sizes of their workloads. */
-function expectedOf(job: SyncContext<null>, budget: Budget, pods: readonly Pod[]): number | string {
+function* expectedOf(
+  job: SyncContext<null>,
+  budget: Budget,
+  pods: readonly Pod[],
+): Sync<number | string> {
   const { minAvailable, maxUnavailable } = budget.spec;
   if (typeof minAvailable === 'number') return pods.length;
   if (minAvailable === undefined && maxUnavailable === undefined) return 0;
@@ -70,9 +79,14 @@ function expectedOf(job: SyncContext<null>, budget: Budget, pods: readonly Pod[]
       ? (resolved(job.caches, 'deployments', 'Deployment', set) ?? set)
       : (resolved(job.caches, 'statefulsets', 'StatefulSet', pod) ??
         resolved(job.caches, 'replicationcontrollers', 'ReplicationController', pod));
+    const owner = controllerOf(pod);
     if (workload !== null) sizes.set(workload.metadata.uid, workload.spec.replicas);
-    else if (controllerOf(pod) === null) unmanaged.push(name);
-    else return `found no controllers for pod "${name}"`;
+    else if (owner === null) unmanaged.push(name);
+    else if (!sizes.has(owner.uid)) {
+      const size = yield* scaleOf(pod, owner);
+      if (typeof size === 'string') return size;
+      sizes.set(owner.uid, size);
+    }
   }
   if (unmanaged.length > 0)
     job.report(
@@ -82,6 +96,22 @@ function expectedOf(job: SyncContext<null>, budget: Budget, pods: readonly Pod[]
       `Pods selected by this PodDisruptionBudget (selector: ${printed(budget)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`,
     );
   return [...sizes.values()].reduce((sum, size) => sum + size, 0);
+}
+
+/** Of an owner that no cache has, or why there is none (getScaleController). */
+function* scaleOf({ metadata }: Pod, owner: OwnerReference): Sync<number | string> {
+  const group = owner.apiVersion.split('/').at(-2) ?? '';
+  const served = yield* servedAs(owner);
+  if (served === null) return `no matches for kind "${owner.kind}" in group "${group}"`;
+  if (!served.hasScale)
+    return `${served.resource}${group && `.${group}`} does not implement the scale subresource`;
+  const path = pathOf(served, { namespace: metadata.namespace, name: owner.name, sub: 'scale' });
+  const { code, error, body } = yield* ask({ method: 'GET', path });
+  if (error !== '' && code !== 404) return error;
+  const scale = body as (KubeObject & { readonly spec?: { readonly replicas?: number } }) | null;
+  return scale?.metadata?.uid === owner.uid
+    ? (scale.spec?.replicas ?? 0)
+    : `found no controllers for pod "${metadata.name}"`;
 }
 
 /** Its selector, as Go prints one. */

@@ -5,8 +5,8 @@ import { type Change, follow, unfollow } from '../../../kube/client/informer';
 import type { Turn } from '../../../kube/daemon';
 import type { KubeObject, OwnerReference } from '../../../kube/types';
 import type { ControllersState } from '../types';
-import { type Cache, known, RESOURCES } from './caches';
-import { STRATEGIC } from './owning';
+import { allKnown, type Cache, known, RESOURCES } from './caches';
+import { STRATEGIC, servedAs } from './owning';
 import { ask, controller, type Desk, fail, must, type Sync, type SyncContext } from './syncing';
 
 /**
@@ -294,6 +294,18 @@ function* stateOf(
   const mapping = mappingOf(job.memory, owner) ?? (yield* discovered(job, owner));
   const { apiVersion, resource, isNamespaced } = mapping;
   const namespace = isNamespaced ? object.metadata.namespace : undefined;
+  const isAbroad = ({ metadata }: KubeObject) =>
+    metadata.uid === owner.uid && metadata.namespace !== namespace;
+  // graph_builder.go, reportInvalidNamespaceOwnerRef.
+  const isElsewhere =
+    isNamespaced && allKnown(job.caches, cacheFor(mapping) as Cache).some(isAbroad);
+  if (isElsewhere)
+    job.report(
+      object,
+      'Warning',
+      'OwnerRefInvalidNamespace',
+      `ownerRef [${apiVersion}/${owner.kind}, namespace: ${namespace ?? ''}, name: ${owner.name}, uid: ${owner.uid}] does not exist in namespace "${namespace ?? ''}"`,
+    );
   // What lies in no namespace cannot say where its owner would be, and is never collected.
   if (isNamespaced && namespace === undefined) return 'solid';
   const answer = yield* ask({
@@ -302,7 +314,8 @@ function* stateOf(
   });
   const found = answer.code === 404 ? null : yield* must<KubeObject>(answer);
   if (found?.metadata.uid !== owner.uid) {
-    job.remember((graph) => withAbsent(graph, owner.uid));
+    // It may live on where its rightful dependants are.
+    if (!isElsewhere) job.remember((graph) => withAbsent(graph, owner.uid));
     return 'absent';
   }
   if (!job.caches.informers[cacheFor(mapping)]?.hasSynced) {
@@ -313,22 +326,11 @@ function* stateOf(
   return isGoing(found, FOREGROUND) ? 'waiting' : 'solid';
 }
 
-interface ResourceList {
-  readonly resources?: readonly {
-    readonly name: string;
-    readonly kind: string;
-    readonly namespaced: boolean;
-  }[];
-}
-
 /** A kind that is not served may be so later: the sync is tried again (errors.go, restMappingError). */
-function* discovered(job: SyncContext<Graph>, { apiVersion, kind }: OwnerReference): Sync<Mapping> {
-  const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`;
-  const list = (yield* ask({ method: 'GET', path })).body as ResourceList | null;
-  const found = list?.resources?.find((one) => one.kind === kind && !one.name.includes('/'));
-  const name = `${apiVersion}/${kind}`;
-  if (found === undefined) return yield* fail(`unable to get REST mapping for ${name}.`);
-  const mapping = { apiVersion, resource: found.name, isNamespaced: found.namespaced };
+function* discovered(job: SyncContext<Graph>, owner: OwnerReference): Sync<Mapping> {
+  const name = `${owner.apiVersion}/${owner.kind}`;
+  const mapping =
+    (yield* servedAs(owner)) ?? (yield* fail(`unable to get REST mapping for ${name}.`));
   job.remember((graph) => ({ ...graph, mapped: { ...graph.mapped, [name]: mapping } }));
   return mapping;
 }

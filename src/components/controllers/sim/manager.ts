@@ -5,7 +5,7 @@ import { cronJobController } from './cronjob';
 import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
 import { disruptionController } from './disruption';
-import { endpointSliceController } from './endpoints/slices';
+import { endpointSliceController, mirroringController } from './endpoints/slices';
 import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
 import { garbageCollector, tendMonitors } from './garbagecollector';
@@ -48,6 +48,7 @@ export const CONTROLLERS: readonly Controller[] = [
   autoscalerController,
   endpointsController,
   endpointSliceController,
+  mirroringController,
   resourceQuotaController,
   volumeBinder,
   claimProtection,

@@ -14,6 +14,23 @@ export function referenceOf({ apiVersion, kind, metadata }: KubeObject): OwnerRe
 
 export const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
 
+interface Served {
+  readonly name: string;
+  readonly kind: string;
+  readonly namespaced: boolean;
+}
+
+/** Asks discovery what an owner's kind is called in paths; null = it is not served. */
+export function* servedAs({ apiVersion, kind }: OwnerReference) {
+  const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`;
+  const list = (yield* ask({ method: 'GET', path })).body as { resources?: Served[] } | null;
+  const all = list?.resources ?? [];
+  const found = all.find((one) => one.kind === kind && !one.name.includes('/'));
+  if (found === undefined) return null;
+  const hasScale = all.some(({ name }) => name === `${found.name}/scale`);
+  return { apiVersion, resource: found.name, isNamespaced: found.namespaced, hasScale };
+}
+
 /** Asks the server itself, by `keyOf`. */
 export function getting(cache: Cache, key: string): Ask {
   const [name = '', namespace] = key.split('/').reverse();

@@ -12,6 +12,7 @@ import {
   settled,
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
+import type { KubeList, Node } from '../../../kube/types';
 import { lineOf } from '../typedLine';
 import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from '../types';
 import { spoken } from '../verbs';
@@ -85,12 +86,26 @@ function flood(turn: KubectlTurn, wanted: Flood): void {
   if (wanted.rounds > 0) call(turn, wanted.ask, rest);
 }
 
+/** So long a cloud may take over the first nodes; then the objects come all the same. */
+const COMING_UP = 12_000_000;
+
+/** In a cloud, nodes open one by one, and the first would get all pods: a document's objects are meant for all of them. */
+function isComingUp({ state, now }: KubectlTurn, list: unknown): boolean {
+  const { items } = list as KubeList<Node>; // the answer to a request for nodes
+  const isClosed = ({ spec }: Node) =>
+    spec?.taints?.some(({ key }) => /\/(uninitialized|not-ready|network-unavailable)$/.test(key));
+  return (
+    now < COMING_UP && (items.length < state.awaited || (state.awaited > 0 && items.some(isClosed)))
+  );
+}
+
 const NOTHING: Heard = { code: 200, body: null, error: '', warnings: [] };
 
 function hearAnswer(turn: KubectlTurn, answer: Answer): void {
   const { what, request, code, body, error, warnings } = answer;
   if (what.type === 'READY_SEEN') {
-    if (code === 200) run(turn, { verb: 'apply', objects: turn.state.objects, file: OBJECTS });
+    if (code === 200 && !isComingUp(turn, body))
+      run(turn, { verb: 'apply', objects: turn.state.objects, file: OBJECTS });
     else wake(turn, 'ready', PATIENCE, { type: 'READY' });
   }
   if (what.type === 'FLOOD') flood(turn, what as Flood);

@@ -279,7 +279,7 @@ function nodeRows(setting: Setting, node: NodeStrip, isTimed: boolean): Row[] {
   const taints = (lane: Area) => [
     title(setting, lane, `taints ${id}`, 'taint', say.taint),
     ...node.taints.flatMap((one) => {
-      const all = one.state.replaceAll('node.kubernetes.io/', '').split(' ');
+      const all = one.state.replaceAll(/node\.(cloudprovider\.)?kubernetes\.io\//g, '').split(' ');
       const [first = ''] = all;
       const names = [
         ...(show.has('zones') ? [all.join(', ')] : []),

@@ -245,7 +245,7 @@ function conditionsOf(
   return [
     { type: 'PodReadyToStartContainers', status: hasSandbox ? 'True' : 'False' },
     { type: 'Initialized', ...initializationOf(pod, statuses, phase) },
-    { type: 'Ready', ...ready },
+    { type: 'Ready', ...((ready.status === 'True' && closedGates(pod)) || ready) },
     { type: 'ContainersReady', ...ready },
     { type: 'PodScheduled', status: 'True' },
   ];
@@ -257,6 +257,21 @@ function readinessOf(unready: readonly Container[], phase: PodStatus['phase']): 
   if (unready.length === 0) return { status: 'True' };
   const message = `containers with unready status: ${listed(unready)}`;
   return { status: 'False', reason: 'ContainersNotReady', message };
+}
+
+/** Conditions that somebody else has to write before the pod counts as ready; null = all are true (GeneratePodReadyCondition). */
+export function closedGates({ spec, status }: Pod): Omit<Said, 'type'> | null {
+  const closed = (spec.readinessGates ?? []).flatMap(({ conditionType: gate }) => {
+    const said = status?.conditions?.find(({ type }) => type === gate)?.status;
+    if (said === undefined)
+      return `corresponding condition of pod readiness gate "${gate}" does not exist.`;
+    return said === 'True'
+      ? []
+      : `the status of pod readiness gate "${gate}" is not "True", but ${said}`;
+  });
+  return closed.length === 0
+    ? null
+    : { status: 'False', reason: 'ReadinessGatesNotReady', message: closed.join(', ') };
 }
 
 function initializationOf(

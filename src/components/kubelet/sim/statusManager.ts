@@ -5,7 +5,7 @@ import type { Pod, PodStatus } from '../../../kube/types';
 import type { PodWorker } from '../types';
 import type { KubeletTurn } from './kubeletTurn';
 import { changeWorker, runtimeOf, workerOf } from './kubeletTurn';
-import { type Findings, failedStatusOf, podStatusOf, statusPatch } from './podStatus';
+import { closedGates, type Findings, failedStatusOf, podStatusOf, statusPatch } from './podStatus';
 import { isReady, isStarted } from './prober';
 
 /**
@@ -55,8 +55,13 @@ export function setStatus(turn: KubeletTurn, uid: string, status: PodStatus): vo
   sendStatus(turn, uid);
 }
 
-/** While it was not heard, the node controller has called a pod not ready: it says again how it is (needsReconcile). */
-export function reconcileStatus(turn: KubeletTurn, before: Pod, { metadata, status }: Pod): void {
+/**
+ * Others write into a status too. A readiness gate has opened or closed (NeedToReconcilePodReadiness), or the node
+ * controller has called the pod not ready while nobody heard its kubelet (needsReconcile): it says again how it is.
+ */
+export function reconcileStatus(turn: KubeletTurn, before: Pod, pod: Pod): void {
+  const { metadata, status } = pod;
+  if (closedGates(before)?.message !== closedGates(pod)?.message) reportStatus(turn, metadata.uid);
   const worker = workerOf(turn, metadata.uid);
   const ready = (one: PodStatus) => one.conditions?.find(({ type }) => type === 'Ready')?.status;
   if (worker === null || ready(status) !== 'False') return;

@@ -282,7 +282,7 @@ function balancerLines(
   const named = hosts.length > 3 ? [...hosts.slice(0, 2), '…'] : hosts;
   const text =
     warning.replace(/.*load balancer: /, '') ||
-    (state === 'there'
+    (state === 'there' || state === 'local'
       ? [say.hosts(hosts.length), named.join(', ')].filter(Boolean).join(': ')
       : say.balancing[state]);
   const lines = wrapped(text, small, width - 2 * type);

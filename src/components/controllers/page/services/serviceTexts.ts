@@ -51,7 +51,10 @@ const en = {
       noPort: `Its targetPort is “${detail}”, and no chosen pod has a port of that name.`,
     })[cause],
   balancing: {
-    there: 'It sends requests to nodes, which pass them to ready endpoints.',
+    there:
+      'It knows these nodes, ready or not. Those that pass its own health check get requests, and pass them to ready endpoints.',
+    local:
+      'With externalTrafficPolicy: Local no node passes requests on. Only those with a ready pod pass the health check.',
     noCloud: 'This cluster has no cloud, so nobody makes one.',
     foreign: 'Its loadBalancerClass leaves it to another controller.',
     refused: 'The last try has failed.',
@@ -80,7 +83,7 @@ const en = {
   asks: '“What is left?”',
   asking:
     'It deletes what each API lists, and asks again. Failures double its pause, up to a minute.',
-  holds: { core: 'pods, Services', apps: 'Deployments', batch: 'Jobs' },
+  holds: { core: 'pods and more', apps: 'Deployments', batch: 'Jobs' },
   others: (count: number) => `${count} more APIs`,
   answer: (count: number): string => (count === 0 ? 'nothing left' : `${count} left`),
   answered: (groups: string, count: number) => `${groups}: ${count} objects of this namespace.`,
@@ -161,7 +164,10 @@ const ko: ServiceTexts = {
       noPort: `targetPort가 “${detail}”인데, 선택된 파드에 그 이름의 포트가 없어요.`,
     })[cause],
   balancing: {
-    there: '요청을 노드로 보내고, 노드가 준비된 엔드포인트로 넘겨요.',
+    there:
+      '준비 여부와 상관없이 이 노드들을 알아요. 자체 상태 검사를 통과한 노드가 요청을 받아 준비된 엔드포인트로 넘겨요.',
+    local:
+      'externalTrafficPolicy: Local이면 노드가 요청을 넘기지 않아요. 준비된 파드가 있는 노드만 상태 검사를 통과해요.',
     noCloud: '클라우드가 없는 클러스터라 만들어 줄 쪽이 없어요.',
     foreign: 'loadBalancerClass가 있어 다른 컨트롤러의 몫이에요.',
     refused: '마지막 시도가 실패했어요.',
@@ -188,7 +194,7 @@ const ko: ServiceTexts = {
   controller: '네임스페이스 컨트롤러',
   asks: '“남은 것은?”',
   asking: 'API마다 남은 것을 지우고 다시 물어요. 실패하면 간격이 두 배씩, 1분까지 늘어요.',
-  holds: { core: '파드, 서비스', apps: '디플로이먼트', batch: '잡' },
+  holds: { core: '파드 등', apps: '디플로이먼트', batch: '잡' },
   others: (count) => `그 밖의 API ${count}개`,
   answer: (count) => (count === 0 ? '남은 것 없음' : `${count}개 남음`),
   answered: (groups, count) => `${groups}: 이 네임스페이스의 오브젝트가 ${count}개예요.`,

@@ -1,4 +1,5 @@
 import { canonicalJson, isSameJson } from '../../../../kernel/json';
+import { SortedMap } from '../../../../kernel/sortedMap';
 import { keyOf } from '../../../../kube/api';
 import type { Ask } from '../../../../kube/client/apiClient';
 import type { Change } from '../../../../kube/client/informer';
@@ -6,13 +7,22 @@ import {
   type Endpoint,
   type EndpointPort,
   type EndpointSlice,
+  type Endpoints,
   SERVICE_NAME,
 } from '../../../../kube/endpoints';
-import type { Labels, Pod, Service } from '../../../../kube/types';
+import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
 import { controllerOf, known, knownIn } from '../caches';
 import { aggregated, getting, referenceOf, updating } from '../owning';
 import { isReady } from '../pods';
-import { ask, type Desk, fail, isTerminating, type Sync, type SyncContext } from '../syncing';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  isTerminating,
+  type Sync,
+  type SyncContext,
+} from '../syncing';
 import {
   addressOf,
   creating,
@@ -51,14 +61,79 @@ export const endpointSliceController = publisher<Generations>({
       { type: 'bucket', burst: 100, every: 100_000 },
     ],
   },
-  hears: { endpointslices: hearSlice },
+  hears: { endpointslices: (change, desk) => hearSlice(change, desk, MANAGER) },
   reads: ['nodes'],
   publish,
 });
 
+const MIRROR = 'endpointslicemirroring-controller.k8s.io';
+/** --mirroring-max-endpoints-per-subset. */
+const MOST_MIRRORED = 1000;
+
+/** Copies Endpoints that somebody has written for a Service without a selector into slices (pkg/controller/endpointslicemirroring). */
+export const mirroringController = controller<Memory>({
+  name: 'endpointslice-mirroring-controller',
+  account: 'endpointslicemirroring-controller',
+  signs: 'endpoint-slice-mirroring-controller',
+  workers: 5,
+  retries: 15,
+  memory: { triggers: SortedMap.of(), written: SortedMap.of() },
+  hears: {
+    endpoints: hearMirrored,
+    services: hearMirrored,
+    endpointslices: (change, desk) => hearSlice(change, desk, MIRROR),
+  },
+  *sync(job) {
+    const slices = yield* slicesOf(job, MIRROR);
+    const source = mirrored(job, job.key);
+    const labels = { ...source?.metadata.labels, [MANAGED_BY]: MIRROR };
+    const plan = source
+      ? planned(source, labels, groupsOf(source), slices, [], MOST_MIRRORED)
+      : { create: [], update: [], delete: slices };
+    const errors = yield* carryOut(job, plan, {});
+    if (errors.length > 0) yield* fail(aggregated(errors));
+  },
+});
+
+function hearMirrored({ object }: Change, desk: Desk<Memory>): void {
+  const key = keyOf(object);
+  if (mirrored(desk, key) !== null || desk.memory.written.has(key)) desk.queue(key);
+}
+
+/** null = there is nothing to copy (shouldMirror). */
+function mirrored({ caches }: Pick<Desk, 'caches'>, key: string): Endpoints | null {
+  const [source, service] = [known(caches, 'endpoints', key), known(caches, 'services', key)];
+  const { labels = {}, annotations = {} } = source?.metadata ?? {};
+  const isSkipped =
+    labels['endpointslice.kubernetes.io/skip-mirror'] === 'true' ||
+    'control-plane.alpha.kubernetes.io/leader' in annotations;
+  return service === null || Object.keys(service.spec.selector ?? {}).length > 0 || isSkipped
+    ? null
+    : source;
+}
+
+function groupsOf({ subsets = [] }: Endpoints): Map<string, Group> {
+  const groups = new Map<string, Group>();
+  for (const { addresses = [], notReadyAddresses = [], ports: told = [] } of subsets) {
+    const ports = told.map((port) => ({ name: '', ...port }));
+    const endpoints = [...addresses, ...notReadyAddresses]
+      .slice(0, MOST_MIRRORED)
+      .map(({ ip, ...rest }, i) => ({
+        addresses: [ip],
+        conditions: { ready: i < addresses.length },
+        ...rest,
+      }))
+      .filter(({ addresses: [ip] }) => !ip?.includes(':'));
+    const before = groups.get(portsKey(ports))?.endpoints ?? [];
+    if (endpoints.length > 0)
+      groups.set(portsKey(ports), { ports, endpoints: [...before, ...endpoints] });
+  }
+  return groups;
+}
+
 /** '' = it is somebody else's slice. */
-function serviceOf({ metadata: { namespace, labels } }: EndpointSlice): string {
-  return labels?.[MANAGED_BY] === MANAGER ? `${namespace}/${labels[SERVICE_NAME]}` : '';
+function serviceOf({ metadata: { namespace, labels } }: EndpointSlice, manager: string): string {
+  return labels?.[MANAGED_BY] === manager ? `${namespace}/${labels[SERVICE_NAME]}` : '';
 }
 
 function track(desk: Desk<Memory>, key: string, uid: string, generation: number | null): void {
@@ -70,10 +145,14 @@ function track(desk: Desk<Memory>, key: string, uid: string, generation: number 
 }
 
 /** What others do to its slices is undone a second later (endpointSliceChangeMinSyncDelay). */
-function hearSlice({ type, object, before }: Change<EndpointSlice>, desk: Desk<Memory>): void {
+function hearSlice(
+  { type, object, before }: Change<EndpointSlice>,
+  desk: Desk<Memory>,
+  manager: string,
+): void {
   const { uid, generation = 1 } = object.metadata;
-  const was = before === null ? '' : serviceOf(before);
-  const is = type === 'deleted' ? '' : serviceOf(object);
+  const was = before === null ? '' : serviceOf(before, manager);
+  const is = type === 'deleted' ? '' : serviceOf(object, manager);
   const expected = desk.memory.written.get(was)?.[uid];
   if (was !== is && expected !== undefined) {
     track(desk, was, uid, null);
@@ -82,19 +161,28 @@ function hearSlice({ type, object, before }: Change<EndpointSlice>, desk: Desk<M
   if (is !== '' && generation > (desk.memory.written.get(is)?.[uid] ?? 0)) desk.queue(is, SECOND);
 }
 
-function* publish(job: SyncContext<Memory>, service: Service, pods: readonly Pod[]): Sync {
+/** Those of this key; the sync fails while the cache lacks one of its own writes. */
+function* slicesOf(job: SyncContext<Memory>, manager: string): Sync<EndpointSlice[]> {
   const { key, caches, memory } = job;
-  const slices = knownIn(caches, 'endpointslices', service.metadata.namespace).filter(
-    (slice) => serviceOf(slice) === key,
+  const slices = knownIn(caches, 'endpointslices', key.split('/')[0]).filter(
+    (slice) => serviceOf(slice, manager) === key,
   );
   const seen = new Map(slices.map(({ metadata: { uid, generation = 1 } }) => [uid, generation]));
   for (const [uid, generation] of Object.entries(memory.written.get(key) ?? {}))
     if (generation === DELETED ? seen.has(uid) : generation > (seen.get(uid) ?? 0))
       yield* fail('EndpointSlice informer cache is out of date');
   for (const [uid, generation] of seen) track(job, key, uid, generation);
+  return slices.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+}
+
+function* publish(job: SyncContext<Memory>, service: Service, pods: readonly Pod[]): Sync {
+  const { key } = job;
+  const slices = yield* slicesOf(job, MANAGER);
   const { groups, errors } = grouped(job, service, pods);
-  const staying = slices.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-  const plan = planned(service, groups, staying);
+  // Without pods one empty slice says so.
+  const plan = planned(service, { ...labelsFrom(service), [MANAGED_BY]: MANAGER }, groups, slices, [
+    { ports: [], endpoints: [] },
+  ]);
   errors.push(...(yield* carryOut(job, plan, triggered(job, service, pods))));
   if (errors.length === 0) return;
   const message = `Error updating Endpoint Slices for Service ${key}: ${aggregated(errors)}`;
@@ -194,14 +282,18 @@ export function packed(slices: readonly Packed[], wanted: readonly Endpoint[], m
 
 type Plan = Record<'create' | 'update' | 'delete', EndpointSlice[]>;
 
+/** `owner` = a Service, or Endpoints of its name; `placeholders` = what stands there when no group does. */
 function planned(
-  service: Service,
+  owner: KubeObject,
+  ownLabels: Labels,
   groups: ReadonlyMap<string, Group>,
   slices: readonly EndpointSlice[],
+  placeholders: readonly Group[],
+  most = MOST,
 ): Plan {
-  const { name, namespace, uid, deletionTimestamp } = service.metadata;
-  const labels = { ...labelsFrom(service), [SERVICE_NAME]: name, [MANAGED_BY]: MANAGER };
-  const fresh = { generateName: `${name}-`, namespace, ownerReferences: [referenceOf(service)] };
+  const { name, namespace, uid, deletionTimestamp } = owner.metadata;
+  const labels = { ...ownLabels, [SERVICE_NAME]: name };
+  const fresh = { generateName: `${name}-`, namespace, ownerReferences: [referenceOf(owner)] };
   const slice = (metadata: object, group: Group): EndpointSlice => ({
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
@@ -212,8 +304,7 @@ function planned(
   const own = slices.filter((one) => controllerOf(one)?.uid === uid);
   const spare = new Set(slices);
   const update: EndpointSlice[] = [];
-  // Without pods one empty slice says so.
-  const added: Group[] = groups.size === 0 ? [{ ports: [], endpoints: [] }] : [];
+  const added: Group[] = groups.size === 0 ? [...placeholders] : [];
   const isRelabelled = ({ metadata }: EndpointSlice) => !isSameJson(metadata.labels, labels);
   for (const [key, { ports, endpoints: wanted }] of groups) {
     const alike = own.filter((one) => portsKey(one.ports) === key);
@@ -221,7 +312,7 @@ function planned(
       endpoints: [...(one.endpoints ?? [])],
       isChanged: isRelabelled(one),
     }));
-    packed(given, wanted, MOST).forEach(({ endpoints, isChanged }, i) => {
+    packed(given, wanted, most).forEach(({ endpoints, isChanged }, i) => {
       const old = alike[i];
       if (old === undefined) added.push({ ports, endpoints });
       else if (endpoints.length > 0 && spare.delete(old) && isChanged)
