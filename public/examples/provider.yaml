@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: provider
-  title: { en: A cloud provider, ko: 클라우드 업체 }
+  title: { en: Cloud, ko: 클라우드 }
   summary:
     en: Machines, routes, a load balancer and disks, and a provider that you can make slow, stingy or silent.
     ko: 머신과 라우트, 로드밸런서, 디스크가 있어요. 업체를 느리게 하거나 장애를 일으켜 보세요.

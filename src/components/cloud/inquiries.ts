@@ -219,8 +219,7 @@ function routePairs(run: Run, { routes }: ProviderState): Pair[] {
 function servicePairs(run: Run, { loadBalancers }: ProviderState): Pair[] {
   function inside(service: Service): Thing {
     const { state, address, warning } = balancerOf(run, service, []);
-    const own =
-      state === 'there' ? 'served' : state === 'going' || state === 'refused' ? state : 'pending';
+    const own = state === 'going' || state === 'refused' ? state : address ? 'served' : 'pending';
     return thing(idOf(service), service.metadata.name, own, address, warning);
   }
   return paired(
