@@ -47,7 +47,10 @@ export function clusterSystem(
       if (body.type !== 'action') return [];
       // `body.type` is ours: only the script compiler posts it.
       const { action } = body as ActionBody;
-      return verbOf(action).direct(action, aroundOf(world, processKinds(), parts));
+      return verbOf(action).direct(
+        action,
+        aroundOf(world, processKinds(), parts, cluster.kube?.zones),
+      );
     },
     resolve: resolveAddress,
     script,

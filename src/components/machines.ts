@@ -2,6 +2,7 @@ import type { EntityId } from '../kernel/types';
 import type { ClusterWorld, Machines, Parts, Watched } from './contract';
 import { memberId, memberName, membersIn, newestStore } from './etcd/members';
 import { newest } from './etcd/mvcc/keys';
+import type { Zones } from './network/types';
 import type { Around } from './verb';
 
 /** Who runs where, and who is meant by a name. */
@@ -44,12 +45,14 @@ export function aroundOf(
   world: ClusterWorld,
   processKinds: readonly string[],
   parts: Parts,
+  zones: Zones = {},
 ): Around {
   const ids = [...world.entities.keys()];
   const nameOf = (name: string) => resolved(world, name);
   return {
     nameOf,
     machines: () => machineNames(ids, parts),
+    machinesIn: (zone) => zones[zone] ?? [],
     processes: (name) => {
       const end = `/${nameOf(name)}`;
       return ids.filter((id) => id.endsWith(end) && processKinds.includes(kindOf(id)));

@@ -24,7 +24,7 @@ import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
 import { heartbeats, heartbeatsPanel } from './kubelet/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
-import { network } from './network/page/panels';
+import { network, zones, zonesPanel } from './network/page/panels';
 import type { Figure, Panel } from './panel';
 import { board, picture, placement } from './scheduler/page/panels';
 
@@ -48,6 +48,7 @@ export const PANELS = [
   disksPanel,
   lanes,
   heartbeatsPanel,
+  zonesPanel,
   queuePicture,
   managersPicture,
   stations,
@@ -76,6 +77,7 @@ export const FIGURES = [
   jobs,
   copies,
   gate,
+  zones,
 ] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];

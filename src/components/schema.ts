@@ -8,7 +8,7 @@ import { cloud, cloudOf } from './cloud/schema';
 import { controllers, controllersOf } from './controllers/schema';
 import { etcd, etcdOf } from './etcd/schema';
 import { manifests } from './kubectl/schema';
-import { images, kubeletsOf, nodes, zoneLinks, zones } from './kubelet/schema';
+import { images, kubeletsOf, nodes, zoneLinks, zones, zonesOf } from './kubelet/schema';
 import { lab, labOf, type RawLab } from './laboratory/schema';
 import { labNetwork } from './laboratory/sim/network';
 import { network } from './network/schema';
@@ -91,8 +91,9 @@ type RawKubernetes = { [F in keyof typeof kubernetes]: InferOutput<(typeof kuber
 export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
   if (raw.lab !== null) return laboratoryOf(raw, raw.lab);
   const kubelets = kubeletsOf(raw.nodes ?? [], raw.images);
+  const placed = zonesOf(kubelets, raw.zones);
   // What is said of a single link holds, so it comes last.
-  const links = [...zoneLinks(kubelets, raw.zones), ...raw.network.links];
+  const links = [...zoneLinks(placed, raw.zones), ...raw.network.links];
   return {
     etcd: etcdOf(raw.etcd),
     network: { ...raw.network, links: links as ClusterSpec['network']['links'] },
@@ -110,6 +111,7 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
             controllers: controllersOf(raw.controllers, Boolean(raw.cloud)),
             ...(raw.cloud && { cloud: cloudOf(raw.cloud, raw.controllers.flags['cluster-cidr']) }),
             kubelets,
+            ...(placed && { zones: placed }),
             ...(raw.storage && { storage: raw.storage }),
             ...(raw.metrics && { hasMetrics: true }),
           },

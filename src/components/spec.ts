@@ -9,7 +9,7 @@ import type { EtcdSpec } from './etcd/types';
 import type { Manifest } from './kubectl/types';
 import type { KubeletSpec } from './kubelet/types';
 import type { LabSpec } from './laboratory/types';
-import type { NetworkSpec } from './network/types';
+import type { NetworkSpec, Zones } from './network/types';
 import type { SchedulerSpec } from './scheduler/types';
 import type { StorageSpec } from './storage/types';
 
@@ -35,6 +35,8 @@ export interface KubeSpec extends Surroundings {
   readonly storage?: StorageSpec;
   /** One for each node. */
   readonly kubelets: readonly KubeletSpec[];
+  /** Nodes by their label, and what else a zone holds; absent = there are none. */
+  readonly zones?: Zones;
   /** What pods use is served, as by metrics-server. */
   readonly hasMetrics?: true;
   /** Manifests that are applied as soon as the API server answers. */
@@ -44,6 +46,17 @@ export interface KubeSpec extends Surroundings {
 /** Every process talks to the API servers through a balancer in front of them. */
 export function apiServersOf({ apiserver }: KubeSpec): readonly EntityId[] {
   return apiserver.names.map((name) => `apiserver/${name}`);
+}
+
+/** Position of the API server that a machine turns to first: the one in its own zone, if there is one. */
+export function nearestServer(
+  { apiserver, zones = {} }: KubeSpec,
+  machine: string,
+  otherwise = 0,
+): number {
+  const beside = Object.values(zones).find((machines) => machines.includes(machine));
+  const at = apiserver.names.findIndex((name) => beside?.includes(name));
+  return at < 0 ? otherwise : at;
 }
 
 /** A client certificate as kubeadm writes it. */

@@ -88,6 +88,8 @@ export interface Around {
   nameOf(name: string): string;
   /** Short names of all machines. */
   machines(): readonly string[];
+  /** Those that stand in a zone. */
+  machinesIn(zone: string): readonly string[];
   /** Everything that runs under a name: a member, or the node of each store of a laboratory. */
   processes(name: string): readonly EntityId[];
   /** Whether there is such an entity. */

@@ -240,7 +240,7 @@ export class History {
       const world = this.worldAt(event.id + 1);
       const { cluster } = this.input.scenario;
       const { names, voters } = machinesOf(world, { cluster, parts: this.parts });
-      const { sides } = viewNetwork(world.network, names, voters, []);
+      const { sides } = viewNetwork(world.network, names, voters, [], cluster.kube?.zones);
       this.known = cutsAfter(this.known, sides, event.at);
     }
     return this.known;

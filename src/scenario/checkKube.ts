@@ -1,6 +1,7 @@
-import { namedEntities } from '../components/list';
+import { namedEntities, namedMachines } from '../components/list';
 import { faultsOfScheduler } from '../components/scheduler/schema';
 import { clusterOf, kubernetes, kubeSettings } from '../components/schema';
+import type { ClusterSpec } from '../components/spec';
 import { type Finding, finding, type Path } from './findings';
 import type { RawDocument } from './schema';
 
@@ -71,7 +72,8 @@ export function checkKube(written: object, document: RawDocument): Finding[] {
         ]
       : [],
   );
-  const entities = namedEntities(clusterOf(cluster, document), []);
+  const spec = clusterOf(cluster, document);
+  const entities = namedEntities(spec, []);
   const names = entities.map((id) => id.slice(id.indexOf('/') + 1));
   const ofScheduler = faultsOfScheduler(cluster.scheduler, names).map(({ path, message, remedy }) =>
     finding(['cluster', 'scheduler', ...path], message, remedy),
@@ -86,7 +88,29 @@ export function checkKube(written: object, document: RawDocument): Finding[] {
           'name nodes of the cluster, a different one for each copy',
         ),
   );
-  return [...ofNodes, ...ofScheduler, ...ofMirrors, ...ofStorage(document)];
+  return [
+    ...ofNodes,
+    ...ofScheduler,
+    ...ofMirrors,
+    ...ofZones(document, spec),
+    ...ofStorage(document),
+  ];
+}
+
+function ofZones({ cluster }: RawDocument, spec: ClusterSpec): Finding[] {
+  const nodes = new Set(cluster.nodes?.map(({ name }) => name));
+  const free = new Set(namedMachines(spec, []).filter((name) => !nodes.has(name)));
+  return Object.entries(cluster.zones?.holds ?? {}).flatMap(([zone, names]) =>
+    names.flatMap((name, i) =>
+      free.delete(name)
+        ? []
+        : finding(
+            ['cluster', 'zones', 'holds', zone, i],
+            `zone ${zone} cannot hold ${name}`,
+            'name members of etcd and processes of the control plane, each once; a node says its zone itself',
+          ),
+    ),
+  );
 }
 
 function ofStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument): Finding[] {

@@ -16,6 +16,8 @@ export interface Sheets {
   readonly caption: Readonly<Record<FigureProps['lang'], string>>;
   /** What stands in its panel while there is nothing to draw, and why. */
   readonly empty: Readonly<Record<FigureProps['lang'], readonly [string, why: string]>>;
+  /** It has no scenery: it is drawn from the objects of a frame. */
+  readonly isOfFrame?: true;
   /** The layers of its panel. */
   readonly live: readonly string[];
   /** Of all layers: `marksOf` leaves out those that are not shown. */
@@ -111,11 +113,12 @@ export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
     ...props.size,
     height: variant === 'article' ? NARROW.height : props.size.height - LINE,
   };
-  const instant = { at: frame.at, objects: new Map(scenery) };
+  const instant = sheets.isOfFrame ? frame : { at: frame.at, objects: new Map(scenery) };
   const room = { ...size, x: 2, y: 0, width: size.width - 4 };
-  const layout = instant.objects.has(sheets.name)
-    ? sheets.layout
-    : (input: SheetInput) => vacancy(sheets, input);
+  const layout =
+    sheets.isOfFrame || instant.objects.get(sheets.name)
+      ? sheets.layout
+      : (input: SheetInput) => vacancy(sheets, input);
   const drawn = staged({ ...sheets, layout }, { instant, size, room, show, lang, selection });
   // The toolbar and the workload view take up what is drawn.
   const workload = drawn.marks.marks

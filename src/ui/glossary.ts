@@ -548,6 +548,14 @@ export const TERMS: readonly Term[] = [
     lesson: 'minority-leader',
     also: ['timed out'],
   },
+  {
+    name: { en: 'failover', ko: '장애 조치' },
+    does: {
+      en: 'lets another copy take over from one that is lost.',
+      ko: '잃어버린 사본의 일을 다른 사본이 이어받게 해요.',
+    },
+    lesson: 'bad-tuesday',
+  },
 ];
 
 /** What is called by another name where it runs. */

@@ -38,7 +38,7 @@ function scenarioWith(cluster: object): Scenario {
 
 const ROLES = ['leader', 'follower'];
 const cluster = scenarioWith({ etcd: { members: 5 }, clients: [{ name: 'c1' }] });
-const kubernetes = scenarioWith({ nodes: 2 });
+const kubernetes = scenarioWith({ nodes: [{ name: 'node-a', zone: 'a' }, { name: 'node-b' }] });
 const laboratory = scenarioWith({
   lab: { lanes: [{ name: 'etcd', preset: 'etcd-linearizable' }] },
 });

@@ -179,7 +179,7 @@ export class KubeCluster {
 
   /** Does what a verb does, now: `act({do: 'crash', target: 'e1', signal: 'KILL'})`. */
   act(action: Deed): void {
-    const around = aroundOf(this.world, processKinds(), partsFor(this.spec));
+    const around = aroundOf(this.world, processKinds(), partsFor(this.spec), this.spec.kube?.zones);
     for (const { to, body } of verbOf(action).direct(action as never, around)) this.tell(to, body);
   }
 

@@ -109,6 +109,7 @@ export const PATH: readonly Chapter[] = [
       '○clock-skew',
       '○sloppy-quorum',
       'lost-acks',
+      'bad-tuesday',
     ],
   },
 ];

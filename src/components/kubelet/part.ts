@@ -5,7 +5,7 @@ import { recorder } from '../../kube/client/recorder';
 import { milliValueOf } from '../../kube/quantity';
 import type { ClusterWorld, SimPart } from '../contract';
 import { requestsOf } from '../scheduler/sim/podRequests';
-import { apiServersOf, certificate, type KubeSpec } from '../spec';
+import { apiServersOf, certificate, type KubeSpec, nearestServer } from '../spec';
 import { newMachine } from './sim/containerd';
 import { FLEET, FLEET_BEYOND, fleet, NEW_FLEET, ofFleet } from './sim/fleet';
 import { kubeletProcess, rented } from './sim/kubelet';
@@ -53,6 +53,9 @@ export const kubelet: SimPart = {
       return Object.fromEntries(
         kubeletsIn(world).map((one) => [one.spec.name, outcomeOf(one, at)]),
       );
+    },
+    get reallyRunning() {
+      return runningIn(kubeletsIn(world), at);
     },
     get fullestZone() {
       const counts = new Map<string, number>();
@@ -105,6 +108,19 @@ function outcomeOf(state: KubeletState, at: number) {
   };
 }
 
+/** Pods of which a container runs, in all and by label. Only a kubelet that runs knows their labels. */
+function runningIn(kubelets: readonly KubeletState[], at: number) {
+  const running = { total: 0, labels: {} as Record<string, number> };
+  for (const { machine, workers } of kubelets)
+    for (const { uid, containers } of machine.pods.values()) {
+      const runs = machine.offSince === null && containers.some(({ end }) => !end || end.at > at);
+      running.total += Number(runs);
+      for (const pair of Object.entries(workers.get(uid)?.pod.metadata.labels ?? {}))
+        running.labels[pair.join('=')] = (running.labels[pair.join('=')] ?? 0) + Number(runs);
+    }
+  return running;
+}
+
 function stateOf(
   spec: KubeletSpec,
   kube: KubeSpec,
@@ -123,7 +139,7 @@ function stateOf(
     ...addressesOf(position),
     ...(kube.cloud && { isInCloud: true }),
     ...(/^[1t]/i.test(kube.controllers.line['allocate-node-cidrs'] ?? '') && { podRange: '' }),
-    connection: connect(user, apiServersOf(kube), position),
+    connection: connect(user, apiServersOf(kube), nearestServer(kube, spec.name, position)),
     recorder: recorder({ component: 'kubelet', host: spec.name }),
     machine: newMachine(spec),
     startedAt: 0,

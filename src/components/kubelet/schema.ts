@@ -1,7 +1,7 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import { canonicalQuantity, milliValueOf, nanosOf, unitsOf } from '../../kube/quantity';
-import type { LinkSpec } from '../network/types';
+import type { LinkSpec, Zones } from '../network/types';
 import { duration, integer, latency, name, span } from '../values';
 import { tableName, USUAL_BYTES } from './sim/registry';
 import { type ImageSpec, type KubeletSpec, type Threshold, ZONE } from './types';
@@ -216,21 +216,39 @@ export function kubeletsOf(
   });
 }
 
-/** One way between two nodes of a zone, and between those of two zones. */
-export const zones = v.strictObject({ near: latency, far: latency });
+export const zones = v.pipe(
+  v.strictObject({
+    /** One way between two machines of a zone, and between those of two zones. */
+    near: v.optional(latency),
+    far: v.optional(latency),
+    /** Members of etcd and processes of the control plane, by the zone that they stand in. */
+    holds: v.optional(v.record(name, v.array(name)), {}),
+  }),
+  v.check(({ near, far }) => !near === !far, 'write both near and far, or neither'),
+);
+type RawZones = InferOutput<typeof zones>;
 
-export function zoneLinks(
-  kubelets: readonly KubeletSpec[],
-  ways: InferOutput<typeof zones> | undefined,
-): LinkSpec[] {
-  if (ways === undefined) return [];
-  const placed = kubelets.filter((one) => ZONE in one.labels);
+/** undefined = no machine stands in one. */
+export function zonesOf(kubelets: readonly KubeletSpec[], raw?: RawZones): Zones | undefined {
+  const found = new Map(Object.entries(raw?.holds ?? {}));
+  for (const { name, labels } of kubelets) {
+    const zone = labels[ZONE];
+    if (zone !== undefined) found.set(zone, [...(found.get(zone) ?? []), name]);
+  }
+  return found.size === 0 ? undefined : Object.fromEntries(found);
+}
+
+export function zoneLinks(zones: Zones = {}, raw?: RawZones): LinkSpec[] {
+  if (raw?.near === undefined) return [];
+  const placed = Object.entries(zones).flatMap(([zone, all]) =>
+    all.map((name) => ({ zone, name })),
+  );
   return placed.flatMap((from, i) =>
     placed.slice(i + 1).map((to) => ({
       from: from.name,
       to: to.name,
       oneWay: false,
-      latency: from.labels[ZONE] === to.labels[ZONE] ? ways.near : ways.far,
+      latency: from.zone === to.zone ? raw.near : raw.far,
     })),
   );
 }

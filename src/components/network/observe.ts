@@ -4,7 +4,7 @@ import { majority } from '../etcd/raft/commit';
 import { sidesOf } from './sim/faults';
 import { endsOf, linkKey, machineId } from './sim/links';
 import { isCutBetween, type NetworkState, ruleBetween } from './sim/state';
-import type { LinkView, NetworkAction, NetworkView } from './types';
+import type { LinkView, NetworkAction, NetworkView, Zones } from './types';
 
 const cache = new WeakMap<NetworkState, { readonly names: string; readonly view: NetworkView }>();
 
@@ -17,6 +17,7 @@ export function viewNetwork(
   names: readonly string[],
   voters: readonly string[],
   flapping: readonly string[],
+  zones?: Zones,
 ): NetworkView {
   const key = `${names.join()}|${voters.join()}|${flapping.join()}`;
   const known = cache.get(net);
@@ -44,6 +45,7 @@ export function viewNetwork(
     ),
     flapping,
     isRaw: net.spec.raw,
+    ...(zones && { zones }),
   };
   cache.set(net, { names: key, view });
   return view;

@@ -18,7 +18,8 @@ export const network: SimPart = {
   joining: (_cluster, done) => (done.some((deed) => deed.do === 'flap') ? ['flapper'] : []),
   *view({ world, watched }) {
     const { names, voters } = machinesOf(world, watched);
-    yield ['network', viewNetwork(world.network, names, voters, flapping(world))];
+    const zones = watched.cluster.kube?.zones;
+    yield ['network', viewNetwork(world.network, names, voters, flapping(world), zones)];
   },
 };
 

@@ -24,6 +24,9 @@ export type LatencyModel =
   /** Recorded values in order, from the start again at the end. */
   | { readonly kind: 'trace'; readonly values: readonly number[] };
 
+/** Short names of the machines that stand in each zone. */
+export type Zones = Readonly<Record<string, readonly string[]>>;
+
 export interface NetworkSpec {
   readonly latency: LatencyModel;
   readonly clientLatency: LatencyModel;
@@ -98,6 +101,8 @@ export interface NetworkView {
   readonly flapping: readonly string[];
   /** Messages travel as bare packets, so that they may come twice or overtake each other. */
   readonly isRaw: boolean;
+  /** Absent = no machine stands in one. */
+  readonly zones?: Zones;
 }
 
 /** One direction between two members. */

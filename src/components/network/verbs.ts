@@ -38,6 +38,38 @@ const partition = verb('partition', {
   },
 });
 
+const zoneWords = {
+  en: ({ zones }: { readonly zones: readonly string[] }) => `cut zone ${zones.join(', ')} off`,
+  ko: ({ zones }: { readonly zones: readonly string[] }) => `존 ${zones.join(', ')} 끊기`,
+};
+
+const cutZones = verb('cutZones', {
+  on: 'kubernetes',
+  about: 'A partition in which each of these `zones` is a group, and all other machines are one.',
+  example: { zones: ['a'] },
+  fields: { zones: v.pipe(v.array(target), v.minLength(1, 'name a zone')) },
+  refuses: ({ zones }, _lab, kube) => {
+    const unknown = zones.find((zone) => !Object.hasOwn(kube?.zones ?? {}, zone));
+    return unknown === undefined
+      ? null
+      : { field: 'zones', message: `there is no zone ${unknown}`, remedy: 'give a node this zone' };
+  },
+  direct: ({ zones }, around) => {
+    const groups = zones.map(around.machinesIn);
+    const rest = around.machines().filter((one) => !groups.some((group) => group.includes(one)));
+    return [toNetwork({ do: 'partition', groups: [...groups, rest] }, around)];
+  },
+  words: zoneWords,
+  offers: ({ network }) =>
+    Object.keys(network?.zones ?? {})
+      .filter((zone, _, all) => all.length > 1 && v.is(target, zone))
+      .map((zone) => {
+        const action = { do: 'cutZones', zones: [zone] };
+        const line = { en: `Cut zone ${zone} off`, ko: zoneWords.ko(action) };
+        return { id: `cutZones/${zone}`, line, find: 'partition 분할', action };
+      }),
+});
+
 const heal = verb('heal', {
   on: 'network',
   about: 'Removes every cut.',
@@ -187,7 +219,17 @@ const flap = verb('flap', {
   },
 });
 
-export const networkVerbs = [partition, heal, cut, isolate, mend, link, network, flap] as const;
+export const networkVerbs = [
+  partition,
+  cutZones,
+  heal,
+  cut,
+  isolate,
+  mend,
+  link,
+  network,
+  flap,
+] as const;
 
 type Bare = NetworkAction extends infer A
   ? A extends NetworkAction

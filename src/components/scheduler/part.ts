@@ -5,7 +5,7 @@ import { connect } from '../../kube/client/apiClient';
 import { candidate, isLeading } from '../../kube/client/leaderElection';
 import { recorder } from '../../kube/client/recorder';
 import type { Refused, SimPart } from '../contract';
-import { apiServersOf, certificate, type KubeSpec } from '../spec';
+import { apiServersOf, certificate, type KubeSpec, nearestServer } from '../spec';
 import { type Configuration, schedulerNameOf, strategyOf } from './schedulerConfig';
 import { NO_NODES } from './sim/nodeCache';
 import { compiled, fetchCel } from './sim/plugins/expression';
@@ -95,7 +95,11 @@ function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
     configuration,
     file: configuration,
     ending: null,
-    connection: connect(certificate('system:kube-scheduler'), apiServersOf(kube)),
+    connection: connect(
+      certificate('system:kube-scheduler'),
+      apiServersOf(kube),
+      nearestServer(kube, name),
+    ),
     election: candidate(name, configuration.leaderElection.resourceName),
     recorder: recorder({ component: schedulerNameOf(configuration.profiles[0] ?? {}) }),
     told: SortedMap.of(),

@@ -17,7 +17,7 @@ import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { add, ripen, workQueue } from '../../../kube/client/workqueue';
 import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
 import type { Release } from '../../../kube/release';
-import { apiServersOf, type KubeSpec } from '../../spec';
+import { apiServersOf, type KubeSpec, nearestServer } from '../../spec';
 import type { CommandLine } from '../flagNames';
 import { flagsOf, leaseTimesOf, type ManagerFlags } from '../managerFlags';
 import type { ControllersState, ControllersView } from '../types';
@@ -330,7 +330,7 @@ export function newManager(
     failure: null,
     node: '',
     formerStarts: 0,
-    connection: connect(credentials, apiServersOf(kube)),
+    connection: connect(credentials, apiServersOf(kube), nearestServer(kube, name)),
     election: candidate(name, lease),
     recorder: recorder({ component: lease }),
     controlled: {},

@@ -1,4 +1,4 @@
-import { panel } from '../../panel';
+import { figure, panel } from '../../panel';
 
 /** Links, what they carry, and where they are cut. Any cluster has a network. */
 export const network = panel({
@@ -10,4 +10,40 @@ export const network = panel({
   half: { width: 280, height: 368 },
   offered: () => true,
   load: () => import('./NetworkPanel'),
+});
+
+/**
+ * Zones with their parts of the control plane and their nodes. `beliefs` = what the API server says of each pod, `truth`
+ * = how many really run, `doubt` hides whether those behind a cut do, `stateful` counts a StatefulSet's pods instead.
+ */
+export const zones = figure({
+  name: 'zones',
+  layers: [
+    'parts',
+    'pods',
+    'changes',
+    'clock',
+    'beliefs',
+    'doubt',
+    'truth',
+    'stateful',
+    'schedulers',
+  ],
+  asks: 'below',
+  glides: true,
+  load: () => import('./ZonesFigure'),
+});
+
+export const zonesPanel = panel({
+  name: 'zones',
+  title: { en: 'Zones', ko: '존' },
+  area: 'main',
+  least: { width: 680, height: 360 },
+  half: { width: 340, height: 200 },
+  insteadOf: 'cluster',
+  givesWay: true,
+  figure: 'zones',
+  isOnlyView: true,
+  offered: ({ kube }) => kube?.zones !== undefined,
+  load: async () => ({ default: (await import('./ZonesFigure')).ZonesPanel }),
 });
