@@ -169,35 +169,34 @@ lesson:
     noteRef: C4
   - stop: 60s
     lasts: 3s
-    show: [parts, pods, changes, clock, beliefs]
+    show: [parts, pods, clock, beliefs, doubt]
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: The update goes on, by what the API server says of each pod and node.
-        ko: 업데이트는 API 서버가 아는 대로 이어져요.
+      - en: The API server has only old news of zone a.
+        ko: API 서버는 존 a의 옛 소식만 알아요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
             text:
-              en: Zone a still seems fine, so it is given new work that stays `Pending`.
-              ko: 존 a도 아직 멀쩡해 보여서 새 파드를 받지만, 그 파드는 `Pending`에 머물러요.
+              en: So the update goes on, and even sends a pod there.
+              ko: 그래서 업데이트는 이어지고, 새 파드를 거기로도 보내요.
           - text:
-              en: Zone a still seems fine.
-              ko: 존 a도 아직 멀쩡해 보여요.
+              en: The update goes on.
+              ko: 업데이트는 이어져요.
     noteRef: C3
   - stop: 144s
     lasts: 3900ms
-    show: [parts, pods, changes, clock, beliefs, doubt]
     facts:
       patience: { field: seconds, of: planned }
     clauses:
-      - en: Its nodes turn `NotReady`.
-        ko: 존 a의 노드가 `NotReady`가 돼요.
+      - en: Zone a turns `NotReady`.
+        ko: 존 a가 `NotReady`가 돼요.
         when: { moment: noticed, plus: 1s }
-      - en: Their pods are evicted, here after {patience} seconds instead of five minutes, and `web` is whole again.
-        ko: 파드는 기본값인 오 분 대신 여기서는 {patience}초 뒤에 축출되고, `web`은 다시 채워져요.
+      - en: Its pods are evicted, here after only {patience} s. `web` fills up.
+        ko: 파드는 여기서 {patience}초 만에 축출되고 `web`은 다시 차요.
         when: 144s
-    noteRef: C1
+    noteRef: S6
     ask:
       kind: choice
       question:
@@ -215,7 +214,7 @@ lesson:
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: 144900ms
     answers: true
-    show: [parts, pods, changes, clock, beliefs, truth]
+    show: [parts, pods, clock, beliefs, truth]
     facts:
       truth: { path: *real, at: 144900ms }
     clauses:
@@ -238,7 +237,7 @@ lesson:
   - stop: { moment: reborn }
     lasts: 3900ms
     through: [{ moment: cleared, plus: 1s }]
-    show: [parts, pods, changes, clock, beliefs, truth, stateful]
+    show: [parts, pods, clock, beliefs, truth, stateful]
     clauses:
       - en: Only `db-0` was never doubled.
         ko: "`db-0`만은 둘이 된 적이 없어요."
@@ -253,14 +252,14 @@ closing:
   takeaway: *takeaway
   note: E2
   card:
-    en: "One cluster makes both choices. etcd chooses C: zone a stored nothing. The kubelets choose A: its pods ran on."
-    ko: 한 클러스터 안에 두 선택이 다 있어요. etcd는 C를 골라 존 a에서 아무것도 저장하지 않았고, kubelet은 A를 골라 파드를 계속 돌렸어요.
+    en: Only a cut forces the choice, and each part makes its own. In zone a etcd refused; the kubelets went on with old news.
+    ko: 선택은 끊겼을 때만 필요하고, 부분마다 달라요. 존 a에서 etcd는 거절했고 kubelet은 옛 소식대로 계속했어요.
   challenge:
-    en: "Your own Tuesday: choose what is cut off instead, and forecast it first."
+    en: "Your own Tuesday: choose another cut, and forecast it first."
     ko: 나만의 화요일이에요. 대신 무엇을 끊을지 고르고, 먼저 예측해 보세요.
   # Each takes the place of the lesson's own cut, in the same instant.
   deeds:
-    - label: { en: Zone c, ko: 존 c }
+    - label: { en: Cut zone c, ko: 존 c 끊기 }
       at: 20s
       after: 124s
       rests: true
@@ -268,7 +267,7 @@ closing:
       because:
         en: No leader was lost, but the only scheduler stands in zone c. New pods are made, and none gets a node.
         ko: 리더는 그대로지만 하나뿐인 스케줄러가 존 c에 있어요. 새 파드는 만들어져도 노드를 받지 못해요.
-    - label: { en: Zones a and b, ko: 존 a와 b }
+    - label: { en: Cut a and b, ko: 존 a와 b 끊기 }
       at: 20s
       after: 124s
       rests: true
@@ -276,7 +275,7 @@ closing:
       because:
         en: No zone has a majority of etcd. Nothing is stored, so nothing is evicted either, and every pod runs on.
         ko: 어느 존에도 etcd 과반수가 없어요. 아무것도 저장되지 않으니 축출도 없고, 파드는 모두 계속 돌아요.
-    - label: { en: Only etcd’s leader, ko: etcd 리더만 }
+    - label: { en: Cut only etcd’s leader, ko: etcd 리더만 끊기 }
       at: 20s
       after: 60s
       rests: true

@@ -9,10 +9,11 @@ import * as namespace from '../../src/components/controllers/page/services/Names
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import * as heartbeats from '../../src/components/kubelet/page/HeartbeatsFigure';
 import { fetchAnswers } from '../../src/components/list';
-import { pastFlight } from '../../src/components/observe';
+import * as zones from '../../src/components/network/page/ZonesFigure';
+import { observe, pastFlight } from '../../src/components/observe';
 import * as disks from '../../src/components/storage/page/DisksFigure';
 import type { History } from '../../src/player/history';
-import { resolveMoment } from '../../src/player/lesson';
+import { resolveFacts, resolveMoment } from '../../src/player/lesson';
 import { Runs } from '../../src/player/runs';
 import { sceneryOf } from '../../src/player/scene';
 import { marksOf, NARROW, WIDE } from '../../src/ui/Sheets';
@@ -33,11 +34,14 @@ function pictureAt(
   step = history.stepAt(at + 1),
 ): string {
   const { sheets } =
-    [disks, heartbeats, namespace, owners, copies, queue, managers, jobs].find(
+    [disks, heartbeats, namespace, owners, copies, queue, managers, jobs, zones].find(
       (one) => one.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
-  const instant = { at, objects: new Map(sceneryOf(history, sheets.name, components)(moment)) };
+  const objects = sheets.isOfFrame
+    ? observe(moment.world, at, (id) => history.event(id), history.watched)
+    : new Map(sceneryOf(history, sheets.name, components)(moment));
+  const instant = { at, objects };
   const [narrow = ''] = [NARROW, WIDE].map((paper) => {
     const marks = marksOf(sheets, {
       instant,
@@ -239,4 +243,43 @@ test('jobs shows doubled waits, and one Job for the night only after the guess',
   expect(asked).toMatch(/840 missed$/);
   expect(answered).toMatch(/840 missed for 08:00, [1-9]\d s late: the latest of 840$/);
   expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
+});
+
+test.each(SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
+  const [, asked, stopped, taken, sent, doubted, truth, healed] = picturesOf('bad-tuesday', seed);
+  expect(asked).toMatch(/^zone a cut off etcd leads API server +manager works /);
+  expect(asked).not.toMatch(/Changes|no leader|unheard/);
+  expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
+  expect(taken).toMatch(/go on zone a .* etcd no leader .* zone b .*etcd leads/);
+  expect(taken).toMatch(/manager waits .* zone b .*manager works/);
+  expect(sent).toMatch(/Pending web\? .*zone b/);
+  expect(doubted).toMatch(/^The API server counts 6 web zone a .* NotReady .*db-0 \?/);
+  expect(truth).toMatch(/counts 6 web Really running [7-9] web /);
+  expect(healed).toMatch(
+    /counts 6 web Really running 6 web zone a +etcd follows .*Terminating db-0/,
+  );
+});
+
+test('bad-tuesday never runs db-0 twice', () => {
+  const { history, branchOf } = told(lesson('bad-tuesday'), 42);
+  const most = (app: string) =>
+    ({ most: `reallyRunning.labels.app=${app}`, between: ['healed', 'reborn'] }) as const;
+  // Before the link is back, the lesson's own expectations say that there is no second one.
+  expect(resolveFacts(history, branchOf, { db: most('db'), web: most('web') })).toMatchObject({
+    db: { value: 1 },
+    web: { value: 8 },
+  });
+});
+
+// Each is a run of its own.
+test.runIf(process.env.ORRERY_FULL === '1').each([
+  [0, 124, /5 Pending .*zone a +etcd leads .*manager works .*zone c ✕ .*Terminating/],
+  [1, 124, /^Changes stop(?!.*(Terminating|NotReady)).* Really running 8 web, 1 db /],
+  [
+    2,
+    60,
+    /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader API server +manager works (?!.*web:1)/,
+  ],
+])('bad-tuesday ends as its task %i says', (deed, seconds, picture) => {
+  expect(taskOf('bad-tuesday', deed)(seconds)).toMatch(picture);
 });

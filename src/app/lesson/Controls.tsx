@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../ui/orrery';
+import { nextLesson } from '../gallery/lessonPath';
 import { texts } from './lessonTexts';
 import { segmentAt, segmentsOf } from './segments';
 import { useAsked, useScreen, useWatching } from './watching';
@@ -89,7 +90,12 @@ function Buttons() {
     ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
   );
   const isAsking = asked?.state === 'open' && !isGuessed;
-  const onward = isLast ? words.nextLesson : isAsking ? words.showMe : words.next;
+  // Behind the end of the path comes the list of lessons.
+  const isFinal = useOrreryState(
+    ({ run }) => nextLesson(run?.input.scenario.id ?? '', []) === null,
+  );
+  const beyond = isFinal ? words.lessons : words.nextLesson;
+  const onward = isLast ? beyond : isAsking ? words.showMe : words.next;
   return (
     <div className="steps">
       <button type="button" className="btn back" disabled={isFirst} onClick={moves.back}>

@@ -29,10 +29,11 @@ export function ZonesPanel(props: PanelProps) {
 }
 
 const WIDE = {
-  ground: { x: 0, y: 54, width: 1_100, height: 364 },
-  changes: { x: 0, y: 8, width: 340, height: 36 },
-  counted: { x: 380, y: 8, width: 340, height: 36 },
-  real: { x: 760, y: 8, width: 340, height: 36 },
+  ground: { x: 0, y: 56, width: 1_100, height: 362 },
+  // They speak of the whole cluster, so none of them stands flush over a zone.
+  changes: { x: 0, y: 2, width: 420, height: 36 },
+  counted: { x: 440, y: 2, width: 324, height: 36 },
+  real: { x: 776, y: 2, width: 324, height: 36 },
   gap: 40,
   edge: 10,
   /** Heights of a zone's title, of a part, and of a node's name. */
@@ -142,6 +143,7 @@ function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
     pod.workload !== '' && (show.has('schedulers') || pod.isStateful === show.has('stateful'));
   const meant = view.pods.filter(isMeant);
   const names = [...new Set(meant.map(({ workload }) => workload))].sort().reverse();
+  const shift = isNarrow || show.has('changes') ? 0 : at.counted.x / 2;
   function tally(
     key: 'counted' | 'real',
     layer: string,
@@ -154,6 +156,7 @@ function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
       .join(', ');
     return {
       ...at[key],
+      x: at[key].x - shift,
       key,
       look,
       layer,
@@ -169,20 +172,24 @@ function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
   }
   const unplaced = show.has('schedulers') ? view.pods.filter(({ node }) => node === '').length : 0;
   const isWell = view.changes === 'goOn';
+  const tone = isWell ? 'quiet' : 'strong no';
+  const line = show.has('beliefs') ? at.changes : { ...at.changes, width: at.ground.width };
   return [
     {
-      ...at.changes,
+      ...line,
       key: 'changes',
       look: 'plain',
       layer: 'changes',
       is: { entity: 'changes', label: unplaced > 0 ? `${why} ${say.unplacedWhy}` : why },
-      words: ends(
-        at.changes,
-        0,
-        at.sizes.slice(0, 2),
-        [[long, short], isWell ? 'quiet' : 'strong no'],
-        [[unplaced > 0 ? say.unplaced(unplaced) : ''], 'strong no'],
-      ),
+      words: show.has('beliefs')
+        ? ends(
+            line,
+            0,
+            at.sizes.slice(0, 2),
+            [[long, short], tone],
+            [[unplaced > 0 ? say.unplaced(unplaced) : ''], 'strong no'],
+          )
+        : centred(line, [long, short], at.sizes, tone),
     },
     tally(
       'counted',
@@ -244,14 +251,14 @@ function border({ say, at, isNarrow }: Setting, { name, isParted }: Zone, frame:
   ];
 }
 
-/** Until `changes` tells what a cut does, each part is drawn as what it takes itself to be. */
+/** Until the `clock` tells what a cut does, each part is drawn as what it takes itself to be. */
 function unaware({ kind, state }: Part): Part['state'] {
   if (state === 'alone') return kind === 'member' ? 'leads' : 'works';
   return state === 'cannotWrite' ? 'serves' : state === 'leaderless' ? 'follows' : state;
 }
 
 function partMark({ say, at, show, isNarrow }: Setting, own: Part, place: Area): Mark {
-  const part = show.has('changes') ? own : { ...own, state: unaware(own) };
+  const part = show.has('clock') ? own : { ...own, state: unaware(own) };
   const [long, short, why] = say.states[part.state];
   const isInCharge = part.state === 'leads' || part.state === 'works';
   const isWell = isInCharge || ['follows', 'serves', 'standsBy'].includes(part.state);
@@ -266,10 +273,7 @@ function partMark({ say, at, show, isNarrow }: Setting, own: Part, place: Area):
       at.edge,
       at.sizes.slice(1),
       [say.parts[part.kind], ''],
-      [
-        isNarrow ? [short, '✕'] : [long, short],
-        isInCharge ? 'strong own' : isWell ? 'quiet' : 'no',
-      ],
+      [isNarrow ? [short] : [long, short], isInCharge ? 'strong own' : isWell ? 'quiet' : 'no'],
     ),
   };
 }
@@ -358,7 +362,7 @@ function podMarks(
       is: { entity: pod.id, label: `${name} ${isHidden ? say.doubt : runs ? say.runs : say.idle}` },
       words: centred(
         body,
-        [isHidden && !isNarrow ? `${title} ?` : title, title.slice(-5)],
+        isHidden ? [`${title} ?`, `${title.split(':')[0]}?`, '?'] : [title, title.slice(-5)],
         at.sizes.slice(1),
       ),
     },

@@ -39,7 +39,7 @@ const en = {
   } satisfies Record<Part['state'], Said>,
   changes: {
     goOn: [
-      'Changes go on',
+      'The cluster’s changes go on',
       'Changes go on',
       'etcd has a leader with a majority, and a controller-manager works.',
     ],
@@ -116,7 +116,7 @@ const ko: Words = {
   },
   changes: {
     goOn: [
-      '변경 진행 중',
+      '클러스터의 변경은 진행 중',
       '변경 진행 중',
       'etcd에 과반수를 가진 리더가 있고 controller-manager 하나가 일해요.',
     ],
