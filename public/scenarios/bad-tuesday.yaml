@@ -74,7 +74,8 @@ timeline:
               containers:
                 - name: db
                   image: "redis:7"
-                  lifecycle: { preStop: { sleep: { seconds: 6 } } }
+                  # It takes its time to shut down, as databases do.
+                  lifecycle: { preStop: { sleep: { seconds: 10 } } }
               tolerations: *impatient
               affinity:
                 nodeAffinity:
@@ -88,9 +89,11 @@ timeline:
   - { at: 145s, name: healed, do: heal }
 moments:
   elected: { when: { event: { type: role, where: { to: leader } }, after: cut } }
+  resigned: { when: { event: { type: leaseLost } } }
   managed: { when: { event: { type: elected }, after: cut } }
   noticed: { when: { event: { type: nodeSilent } } }
   planned: { when: { event: { type: evictionPlanned } } }
+  evicted: { when: { event: { type: evicted } } }
   follows: { when: { event: { type: lead, member: e1 }, after: healed } }
   cleared: { when: { path: &ending pods.labels.app=web.ending, equals: 0, after: healed } }
   ended: { when: { path: &db reallyRunning.labels.app=db, equals: 0, after: healed } }
@@ -113,8 +116,8 @@ lesson:
     stop: 19900ms
     show: [parts, pods]
     clauses:
-      - en: Three zones, each with a copy of the control plane.
-        ko: 존 셋에 컨트롤 플레인 사본이 하나씩 있어요.
+      - en: The control plane is spread over three zones.
+        ko: 컨트롤 플레인이 존 셋에 나뉘어 있어요.
       - en: "`db-0` runs, and `web` is being updated."
         ko: "`db-0`이 돌고, `web`은 업데이트 중이에요."
         when: 19900ms
@@ -156,6 +159,7 @@ lesson:
     noteRef: E2
   - stop: { moment: managed }
     lasts: 3900ms
+    through: [{ moment: resigned, plus: 2s }]
     facts:
       etcd: { between: [cut, elected] }
       manager: { between: [cut, managed] }
@@ -173,20 +177,21 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: The API server has only old news of zone a.
-        ko: API 서버는 존 a의 옛 소식만 알아요.
+      - en: The other API servers have only old news of zone a.
+        ko: 다른 API 서버들은 존 a의 옛 소식만 알아요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
             text:
-              en: So the update goes on, and even sends a pod there.
-              ko: 그래서 업데이트는 이어지고, 새 파드를 거기로도 보내요.
+              en: The update goes on, and even sends a pod there.
+              ko: 업데이트는 이어지고, 새 파드를 거기로도 보내요.
           - text:
               en: The update goes on.
               ko: 업데이트는 이어져요.
     noteRef: C3
   - stop: 144s
     lasts: 3900ms
+    through: [{ moment: evicted, plus: 11s }]
     facts:
       patience: { field: seconds, of: planned }
     clauses:
@@ -194,7 +199,7 @@ lesson:
         ko: 존 a가 `NotReady`가 돼요.
         when: { moment: noticed, plus: 1s }
       - en: Its pods are evicted, here after only {patience} s. `web` fills up.
-        ko: 파드는 여기서 {patience}초 만에 축출되고 `web`은 다시 차요.
+        ko: 이번에는 {patience}초 만에 축출하고 `web`을 다시 채워요.
         when: 144s
     noteRef: S6
     ask:

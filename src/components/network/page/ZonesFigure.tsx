@@ -55,6 +55,9 @@ const NARROW: typeof WIDE = {
   sizes: [14, 12],
 };
 
+/** Words about pods change as soon as pods begin to come, and not after them. */
+const span = [0.3, 1] as const;
+
 interface Setting extends SheetInput {
   readonly view: ZoneReading;
   readonly say: Words;
@@ -159,6 +162,7 @@ function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
       x: at[key].x - shift,
       key,
       look,
+      span,
       layer,
       is: { entity: key, label },
       words: ends(
@@ -342,6 +346,7 @@ function podMarks(
       key: `said ${key}`,
       look: isWrong && !isHidden && !isAside ? 'leaf denied' : 'leaf',
       layer: 'beliefs',
+      span,
       is: {
         entity: `said-${pod.node}-${name}`,
         label:
@@ -358,6 +363,7 @@ function podMarks(
       ...body,
       key,
       look: runs && !isHidden ? fill : 'vacant',
+      span,
       layer: 'pods',
       is: { entity: pod.id, label: `${name} ${isHidden ? say.doubt : runs ? say.runs : say.idle}` },
       words: centred(
