@@ -17,6 +17,7 @@ import { SHIPPED } from '../scenario/shipped';
 const cluster = stage('#/s/minority-leader?t=4s');
 const laboratory = stage('#/s/cap-side-by-side?t=1s', 'cap-side-by-side');
 const nodes = stage('#/s/replicas-heal?t=5.5s', 'replicas-heal');
+const zones = stage('#/s/near-data?t=5.5s', 'near-data');
 const clusterOf = ({ store }: TestStage) => store.getState().run?.input.scenario.cluster;
 
 let room: Size;
@@ -63,7 +64,7 @@ async function draw(on: TestStage, size: Size, drawing: ReactNode): Promise<void
 test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
   'the panel %s draws its first frame within its least size',
   async (_name, panel) => {
-    const stages = await Promise.all([cluster, laboratory, nodes]);
+    const stages = await Promise.all([cluster, laboratory, nodes, zones]);
     const on = stages.find((one) => panel.offered(clusterOf(one) ?? expect.fail('no run')));
     if (on === undefined) expect.fail('no run has something for it to show');
     const { instant } = on.store.getState();

@@ -247,7 +247,7 @@ test('jobs shows doubled waits, and one Job for the night only after the guess',
 
 test.each(SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
   const [, asked, stopped, taken, sent, doubted, truth, healed] = picturesOf('bad-tuesday', seed);
-  expect(asked).toMatch(/^zone a cut off etcd leads API server +manager works /);
+  expect(asked).toMatch(/^zone a cut off etcd leads API (server )?serves manager works /);
   expect(asked).not.toMatch(/Changes|no leader|unheard/);
   expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
   expect(taken).toMatch(/go on zone a .* etcd no leader .* zone b .*etcd leads/);
@@ -278,7 +278,7 @@ test.runIf(process.env.ORRERY_FULL === '1').each([
   [
     2,
     60,
-    /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader API server +manager works (?!.*web:1)/,
+    /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader API (server )?serves manager works (?!.*web:1)/,
   ],
 ])('bad-tuesday ends as its task %i says', (deed, seconds, picture) => {
   expect(taskOf('bad-tuesday', deed)(seconds)).toMatch(picture);

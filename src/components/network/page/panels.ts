@@ -44,6 +44,12 @@ export const zonesPanel = panel({
   givesWay: true,
   figure: 'zones',
   isOnlyView: true,
-  offered: ({ kube }) => kube?.zones !== undefined,
+  // Of more nodes no pod could be read.
+  offered: ({ kube }) => kube?.zones !== undefined && kube.kubelets.length <= 9,
+  asked: {
+    open: { en: 'Show the zones and what really runs', ko: '존과 실제로 도는 것 보기' },
+    close: { en: 'Close the zones', ko: '존 보기 닫기' },
+    words: 'zones partition failover 존 분할',
+  },
   load: async () => ({ default: (await import('./ZonesFigure')).ZonesPanel }),
 });

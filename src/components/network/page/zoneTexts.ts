@@ -21,7 +21,7 @@ const en = {
     leads: ['leads', 'leads', 'leads: a majority of the members hears it.'],
     follows: ['follows', 'follows', 'follows the leader, and copies what it writes.'],
     leaderless: ['no leader', 'no leader', 'hears no leader, so nothing new is stored here.'],
-    serves: ['', '', 'reaches a majority of etcd, so it can store changes.'],
+    serves: ['serves', 'serves', 'reaches a majority of etcd, so it can store changes.'],
     cannotWrite: [
       'cannot write',
       'no writes',
@@ -102,7 +102,7 @@ const ko: Words = {
     leads: ['리더', '리더', '리더예요. 멤버 과반수가 그 말을 들어요.'],
     follows: ['팔로워', '팔로워', '리더를 따르며 리더가 쓴 것을 복사해요.'],
     leaderless: ['리더 없음', '리더 없음', '리더의 소식이 없어서 새로 저장되는 것이 없어요.'],
-    serves: ['', '', 'etcd 과반수에 닿아서 변경을 저장할 수 있어요.'],
+    serves: ['응답', '응답', 'etcd 과반수에 닿아서 변경을 저장할 수 있어요.'],
     cannotWrite: [
       '쓰기 불가',
       '쓰기 불가',
