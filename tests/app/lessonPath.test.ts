@@ -33,6 +33,7 @@ describe('the path', () => {
     expect(behind('split-vote')).toBe('minority-leader');
     // Only behind the last one with scenes does it lead into Explore.
     expect(behind('pacelc-else')).toBe('far-follower');
+    expect(behind('lost-acks')).toBe('bad-tuesday');
     expect(behind(all.findLast(({ isBeside }) => !isBeside)?.id ?? '')).toBeNull();
     expect(behind('no-such-lesson')).toBeNull();
   });

@@ -145,9 +145,10 @@ export function nextLesson(
 ): string | null {
   const place = all.findIndex((lesson) => lesson.id === id);
   const rest = place < 0 ? [] : all.slice(place + 1).filter(({ isBeside }) => !isBeside);
-  const watched = rest.find((lesson) =>
-    catalogue.some((one) => one.id === lesson.id && one.hasScenes),
-  );
+  // The last lesson sums up the others, so nobody is led to it past them.
+  const watched = rest
+    .slice(0, -1)
+    .find((lesson) => catalogue.some((one) => one.id === lesson.id && one.hasScenes));
   return (watched ?? rest[0])?.id ?? null;
 }
 
