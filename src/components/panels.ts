@@ -23,7 +23,7 @@ import { raft, revisions, ring, store } from './etcd/page/panels';
 import { copies, copiesPicture } from './kubectl/page/panels';
 import { heartbeats, heartbeatsPanel } from './kubelet/page/panels';
 import { laboratory, stores } from './laboratory/page/panels';
-import { network } from './network/page/panels';
+import { network, zones, zonesPanel } from './network/page/panels';
 import type { Figure, Panel } from './panel';
 import { board, picture, placement } from './scheduler/page/panels';
 import { disks, disksPanel } from './storage/page/panels';
@@ -49,6 +49,7 @@ export const PANELS = [
   lanes,
   heartbeatsPanel,
   cloudPanel,
+  zonesPanel,
   queuePicture,
   managersPicture,
   stations,
@@ -78,6 +79,7 @@ export const FIGURES = [
   jobs,
   copies,
   gate,
+  zones,
 ] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];
