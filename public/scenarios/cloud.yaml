@@ -7,8 +7,8 @@ metadata:
     en: The cloud-controller-manager keeps nodes and cloud in step. A machine unknown there loses its node.
     ko: cloud-controller-manager는 노드를 클라우드와 맞춰요. 그쪽에 없는 머신의 노드는 지워져요.
   question:
-    en: What if the cloud denies knowing your machine?
-    ko: 클라우드가 내 머신을 모른다고 하면요?
+    en: What if the cloud forgets a machine?
+    ko: 클라우드가 머신을 모른다고 하면요?
   topic: controllers
   level: 2
   minutes: 4
