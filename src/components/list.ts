@@ -30,6 +30,7 @@ import type { ElectionView, LampView, MemberView } from './etcd/types';
 import { etcdVerbs } from './etcd/verbs';
 import type { CopiesView } from './kubectl/inquiries';
 import { kubectlNames } from './kubectl/names';
+import { nodeVerbs } from './kubectl/nodeVerbs';
 import { kubectlSeen } from './kubectl/observe';
 import { rolloutVerbs } from './kubectl/rolloutVerbs';
 import type { KubectlView } from './kubectl/types';
@@ -284,6 +285,7 @@ export const VERBS = [
   ...laboratoryVerbs,
   ...kubeletVerbs,
   ...kubectlVerbs,
+  ...nodeVerbs,
   ...rolloutVerbs,
   ...schedulerVerbs,
   ...apiserverVerbs,

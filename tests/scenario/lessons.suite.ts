@@ -190,6 +190,17 @@ test('lines of the study note that lessons point to are there', () => {
   }
 });
 
+test('every line of the study note is shown by a step of a lesson', () => {
+  const shown = SHIPPED.flatMap(({ lesson }) => lesson.map(({ noteRef }) => noteRef));
+  const codes = chapters.flatMap(({ claims }) => claims.map(({ code }) => code));
+  // The note itself: a line must not get out of this test by leaving the list.
+  const note = Object.entries({ E: 6, A: 3, S: 9, C: 6, L: 5 }).flatMap(([chapter, length]) =>
+    Array.from({ length }, (_, i) => `${chapter}${i + 1}`),
+  );
+  expect(codes).toEqual(note);
+  expect(codes.filter((code) => !shown.includes(code))).toEqual([]);
+});
+
 test('words that are struck from the study note stand in it once, and are corrected', () => {
   for (const { claim, wrong, margin } of chapters.flatMap(({ claims }) => claims)) {
     if (wrong === undefined) continue;

@@ -22,7 +22,7 @@ import type { Manifest } from '../kubectl/types';
 import { idOf, ordinalsOf, plainly } from './ownerChain';
 import { gistOf } from './shortfall';
 import { hasEnded, isReady } from './sim/pods';
-import { type Run, runAt } from './workloads';
+import { isLeftOut, type Run, runAt } from './workloads';
 
 /** What the figure `disks` draws and the cards of its things begin with, as it stands in etcd. */
 export interface DisksView {
@@ -269,8 +269,12 @@ function ofPod(chain: Chain, pod: Pod): Finding {
   const said = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? quoted(last) : undefined;
   const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
   const hosts = [...attachments.map(({ spec }) => spec.nodeName), ...listersOf(chain).map(keyOf)];
+  const attacher = 'persistentvolume-attach-detach-controller';
+  const off = volume && diskNameOf(volume) && isLeftOut(run, attacher) ? attacher : '';
   if (hosts.length > 0 && !hosts.includes(nodeOf(pod)) && !isShared)
-    return { cause: 'elsewhere', by: hosts[0], said };
+    return { cause: 'elsewhere', by: hosts[0], said, ...(off && { absent: off }) };
+  if (off && !hosts.includes(nodeOf(pod)))
+    return { cause: 'awaitsDisk', by: nodeOf(pod), said, absent: off };
   if (own && (!own.status?.attached || isGoing(own)))
     return { cause: 'awaitsDisk', by: nodeOf(pod), said };
   return { cause: said ? 'unmounted' : 'starting', by: nodeOf(pod), said };

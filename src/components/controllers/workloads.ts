@@ -2,7 +2,10 @@ import type { EventId, Micros, Note } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
 import type { ProcessState } from '../../kube/daemon';
-import type { Deployment, KubeObject, Lease, Pod, ReplicaSet } from '../../kube/types';
+import { compareQuantities, sumOf } from '../../kube/quantity';
+import { isInScope, namesAbout, type ResourceQuota, usageOf } from '../../kube/quotas';
+import { timestamp } from '../../kube/time';
+import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../../kube/types';
 import { changesOf } from '../apiserver/apiChanges';
 import { whenSaid } from '../apiserver/inquiries';
 import { storedObjects } from '../apiserver/objects';
@@ -15,6 +18,7 @@ import { type Counted, countOf, familyOf, idOf, makesPods, plainly } from './own
 import { gistOf, type Scope, type Shortfall, shortfallOf, type Witness } from './shortfall';
 import { controllerOf } from './sim/caches';
 import { byTemplate } from './sim/deployment/revisions';
+import { controllersIn } from './sim/manager';
 import { hasEnded, isReady } from './sim/pods';
 import type { ControllersState } from './types';
 
@@ -179,7 +183,7 @@ export function whyShort(moment: Moment, { id }: { readonly id: string }): WhySh
 }
 
 export function whyOf(run: Run, owner: KubeObject): WhyShort {
-  const { witnesses, ...why } = shortfallOf(run, owner);
+  const { witnesses, ...why } = unhelped(run, shortfallOf(run, owner));
   const links = witnesses.map((one) => linkOf(run, one));
   if (why.cause === 'noLeader') {
     const { holderIdentity, renewTime } =
@@ -200,6 +204,74 @@ export function whyOf(run: Run, owner: KubeObject): WhyShort {
     question: questionOf(run, owner, why.cause),
     links,
   };
+}
+
+/** The leader could run it, and does not. */
+export function isLeftOut({ leader, moment }: Run, controller: string): boolean {
+  return (
+    leader !== undefined &&
+    !(controller in leader.controllers) &&
+    controllersIn(moment.history.watched).some(({ name }) => name === controller)
+  );
+}
+
+/** A workload waits for other controllers than its own, too: one of these that is switched off is the deeper cause. */
+function unhelped(run: Run, why: Shortfall): Shortfall {
+  const [controller, kind, name = ''] = helperOf(run, why) ?? [];
+  return controller !== undefined && isLeftOut(run, controller)
+    ? { ...why, cause: 'switchedOff', values: { ...why.values, controller, kind: `${kind}`, name } }
+    : why;
+}
+
+/** Whose turn it is, and with what. */
+function helperOf(run: Run, { cause, values, witnesses }: Shortfall) {
+  const { object, event, says } = witnesses.at(-1) as Witness; // every cause has one
+  const words = `${event?.message} ${says(object as never)}`;
+  const [by, claim] = [String(values.by), 'PersistentVolumeClaim'];
+  switch (cause) {
+    case 'claimUnbound':
+      return ['persistentvolume-binder-controller', claim, by];
+    case 'claimMissing':
+      return words.includes('ephemeral') ? ['ephemeral-volume-controller', claim, by] : null;
+    case 'attaching':
+    case 'diskHeld':
+      return ['persistentvolume-attach-detach-controller', claim, by];
+    case 'quota':
+      return isOvercharged(run, object) ? ['resourcequota-controller', 'ResourceQuota', by] : null;
+    case 'refused':
+      return words.includes('serviceaccount "default" not found')
+        ? ['serviceaccount-controller', 'ServiceAccount', 'default']
+        : null;
+    case 'deleted':
+      return /foregroundDeletion|orphan/.test(words)
+        ? ['garbage-collector-controller', object.kind, object.metadata.name]
+        : null;
+    case 'nodeSilent': {
+      const node = run.get<Node>(`node/${values.node}`);
+      if (node === undefined) return ['pod-garbage-collector-controller', 'Pod', `${values.name}`];
+      return node.spec?.taints?.some(({ effect }) => effect === 'NoExecute')
+        ? ['taint-eviction-controller', 'Pod', `${values.name}`]
+        : ['node-lifecycle-controller', 'Node', node.metadata.name];
+    }
+    default:
+      return null;
+  }
+}
+
+/** It still counts pods that have gone. One that is really full would refuse all the same. */
+function isOvercharged({ objects, epoch, now }: Run, object: KubeObject): boolean {
+  if (object.kind !== 'ResourceQuota') return false;
+  const quota = object as ResourceQuota;
+  const usages = objects
+    .filter(
+      ({ kind, metadata }) => kind === 'Pod' && metadata.namespace === quota.metadata.namespace,
+    )
+    .filter((pod) => isInScope(quota, pod))
+    .map((pod) => usageOf('pods', pod, timestamp(epoch, now)));
+  return namesAbout('pods', quota.spec.hard).some((name) => {
+    const real = usages.reduce((sum, usage) => sumOf(sum, usage[name] ?? '0'), '0');
+    return compareQuantities(quota.status?.used?.[name] ?? '0', real) > 0;
+  });
 }
 
 function questionOf(run: Run, owner: Counted, cause: Shortfall['cause']): WhyShort['question'] {

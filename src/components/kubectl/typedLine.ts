@@ -21,6 +21,15 @@ function taskOf(order: Order): string {
     case 'cordon':
     case 'uncordon':
       return `kubectl ${order.verb} ${order.node}`;
+    case 'drain': {
+      const flags = [
+        order.ignoreDaemonSets && 'ignore-daemonsets',
+        order.deleteEmptyDirData && 'delete-emptydir-data',
+        order.force && 'force',
+        order.timeout > 0 && `timeout=${order.timeout}s`,
+      ];
+      return `kubectl drain ${order.node}${flags.map((flag) => (flag ? ` --${flag}` : '')).join('')}`;
+    }
     case 'label':
     case 'taint':
       return `kubectl ${order.verb} node ${order.node} ${order.changes.join(' ')}`;
@@ -42,9 +51,9 @@ function taskOf(order: Order): string {
       return `kubectl expose ${wordsOf(order.object)}${given.join('')}`;
     }
     case 'delete': {
-      const { gracePeriod } = order;
+      const { gracePeriod, cascade } = order;
       const grace = gracePeriod === null ? '' : ` --grace-period=${gracePeriod}`;
-      return `kubectl delete ${wordsOf(order.object)}${grace}${gracePeriod === 0 ? ' --force' : ''}`;
+      return `kubectl delete ${wordsOf(order.object)}${grace}${gracePeriod === 0 ? ' --force' : ''}${cascade ? ` --cascade=${cascade}` : ''}`;
     }
   }
 }

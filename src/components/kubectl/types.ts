@@ -57,6 +57,7 @@ type Task =
       readonly object: Named;
       /** null = what the object says of itself; 0 = at once. In seconds. */
       readonly gracePeriod: number | null;
+      readonly cascade?: 'background' | 'foreground' | 'orphan' | undefined;
     }
   | { readonly verb: 'save'; readonly object: Named; readonly file: string }
   | { readonly verb: 'edit'; readonly file: string; readonly patch: Manifest }
@@ -80,7 +81,33 @@ type Task =
   | { readonly verb: 'rollBack'; readonly object: Named; readonly toRevision: number }
   /** Each change as it is typed: `disk=ssd`, `repair:NoSchedule`; with `-` at its end it is taken off. */
   | { readonly verb: 'label' | 'taint'; readonly node: string; readonly changes: readonly string[] }
-  | { readonly verb: 'cordon' | 'uncordon'; readonly node: string };
+  | { readonly verb: 'cordon' | 'uncordon'; readonly node: string }
+  | {
+      readonly verb: 'drain';
+      readonly node: string;
+      readonly ignoreDaemonSets: boolean;
+      readonly deleteEmptyDirData: boolean;
+      readonly force: boolean;
+      /** In seconds; 0 = none. */
+      readonly timeout: number;
+    };
+
+/** How far a drain has come. Times are seconds that it has slept. */
+export interface Draining {
+  readonly slept: number;
+  readonly pods: readonly Leaving[];
+  /** Of the pods that it has given up. */
+  readonly errors: readonly string[];
+}
+
+export interface Leaving {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+  /** Its end is waited for; until then its eviction is asked for. */
+  readonly isEvicted: boolean;
+  readonly due: number;
+}
 
 /** Objects as one names them on the command line. */
 export interface Named {
@@ -114,6 +141,8 @@ export interface Running extends Command {
   readonly input?: SavedFile;
   /** Which of its errands it is at; `apply` has one for each object. */
   readonly errand: number;
+  /** What the errand before has left to this one. */
+  readonly left?: Draining;
   /** What this errand has heard so far. */
   readonly heard: readonly Heard[];
   /** What was printed before this errand. */

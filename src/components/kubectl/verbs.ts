@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Ask } from '../../kube/client/apiClient';
 import type { Pod } from '../../kube/types';
-import type { ListedView, NodeView, ObjectView, WorkloadView } from '../apiserver/objects';
+import type { ListedView, ObjectView, WorkloadView } from '../apiserver/objects';
 import { integer } from '../values';
 import {
   type Addressed,
@@ -154,14 +154,24 @@ function namesOf(objects: readonly Manifest[]): string {
 const remove = verb('delete', {
   on: 'kubernetes',
   about:
-    'kubectl delete: one object, or all of a type that a selector chooses; with `first` only so many.',
-  example: { object: 'pod', selector: 'app=web', first: 1 },
-  fields: { ...named, gracePeriod: v.optional(v.nullable(integer(0, 86_400)), null), by: speaker },
+    'kubectl delete: one object, or all of a type that a selector chooses; with `first` only so many. `cascade: orphan` leaves what it owns, `cascade: foreground` has that go first.',
+  example: { object: 'pod', selector: 'app=web', first: 1, cascade: 'background' },
+  fields: {
+    ...named,
+    gracePeriod: v.optional(v.nullable(integer(0, 86_400)), null),
+    cascade: v.optional(
+      v.picklist(['background', 'foreground', 'orphan'], 'write background, foreground or orphan'),
+    ),
+    by: speaker,
+  },
   refuses: refusesBoth,
-  direct: ({ gracePeriod, ...fields }) =>
-    run({ verb: 'delete', object: namedBy(fields), gracePeriod }, fields.by),
-  label: ({ gracePeriod, ...fields }) =>
-    lineOf({ verb: 'delete', object: namedBy(fields), gracePeriod }),
+  direct: ({ gracePeriod, cascade, ...fields }) =>
+    run(
+      { verb: 'delete', object: namedBy(fields), gracePeriod, ...(cascade && { cascade }) },
+      fields.by,
+    ),
+  label: ({ gracePeriod, cascade, ...fields }) =>
+    lineOf({ verb: 'delete', object: namedBy(fields), gracePeriod, cascade }),
   words: {
     en: (action) => `delete ${told(action)}`,
     ko: (action) => `${told(action)} 삭제`,
@@ -288,100 +298,6 @@ const replace = verb('replace', {
 
 const TARGETS = 'write a component or a node by its name, or a pod: pod/web-1';
 
-const node = v.pipe(
-  v.string('write the name of a node'),
-  v.regex(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/, 'write the name of a node such as node-a'),
-  v.maxLength(253),
-);
-
-const cordon = verb('cordon', {
-  on: 'kubernetes',
-  about: 'kubectl cordon: no further pod is placed on a node; those that are there stay.',
-  example: { node: 'node-a' },
-  fields: { node, by: speaker },
-  direct: (action) => run({ verb: 'cordon', node: action.node }, action.by),
-  label: (action) => `kubectl cordon ${action.node}`,
-  words: {
-    en: (action) => `cordon ${action.node}`,
-    ko: (action) => `${action.node} 스케줄링 막기`,
-  },
-  offers: (scene) =>
-    nodesIn(scene, false).map((one) =>
-      offer(one, {
-        name: 'cordon',
-        label: { en: 'Cordon', ko: '스케줄링 막기' },
-        line: { en: `Cordon ${one.view.name}`, ko: `${one.view.name} 스케줄링 막기` },
-        does: {
-          en: `No further pod is placed on ${one.view.name}; those that are there stay`,
-          ko: `${one.view.name}에 새 파드를 두지 않아요. 이미 있는 파드는 그대로예요`,
-        },
-        action: { do: 'cordon', node: one.view.name },
-      }),
-    ),
-});
-
-const uncordon = verb('uncordon', {
-  on: 'kubernetes',
-  about: 'kubectl uncordon: pods can be placed on a node again.',
-  example: { node: 'node-a' },
-  fields: { node, by: speaker },
-  direct: (action) => run({ verb: 'uncordon', node: action.node }, action.by),
-  label: (action) => `kubectl uncordon ${action.node}`,
-  words: {
-    en: (action) => `uncordon ${action.node}`,
-    ko: (action) => `${action.node} 스케줄링 풀기`,
-  },
-  offers: (scene) =>
-    nodesIn(scene, true).map((one) =>
-      offer(one, {
-        name: 'uncordon',
-        label: { en: 'Uncordon', ko: '스케줄링 풀기' },
-        line: { en: `Uncordon ${one.view.name}`, ko: `${one.view.name} 스케줄링 풀기` },
-        does: {
-          en: `Pods can be placed on ${one.view.name} again`,
-          ko: `${one.view.name}에 다시 파드를 둘 수 있어요`,
-        },
-        instead: 'cordon',
-        action: { do: 'uncordon', node: one.view.name },
-      }),
-    ),
-});
-
-/** `label` and `taint` write on a node in the same way. */
-function marking<const N extends 'label' | 'taint'>(
-  name: N,
-  ko: string,
-  form: RegExp,
-  [on, off]: readonly [string, string],
-) {
-  const help = `write [${on}], or [${off}] to take it off`;
-  const change = v.pipe(v.string(help), v.maxLength(400), v.regex(form, help));
-  return verb(name, {
-    on: 'kubernetes',
-    about: `kubectl ${name} node: puts ${name}s on a node; \`${off}\` takes one off.`,
-    example: { node: 'node-a', changes: [on] },
-    fields: {
-      node,
-      changes: v.pipe(v.array(change, help), v.minLength(1, help), v.maxLength(20)),
-      by: speaker,
-    },
-    direct: (action) => run({ verb: name, node: action.node, changes: action.changes }, action.by),
-    label: (action) => lineOf({ ...action, verb: name }),
-    words: {
-      en: (action) => `${name} ${action.node} ${action.changes.join(' ')}`,
-      ko: (action) => `${action.node} ${ko} ${action.changes.join(' ')}`,
-    },
-  });
-}
-
-const label = marking('label', '라벨', /^[\w./-]+(=([\w.-]*\w)?|-)$/, ['disk=ssd', 'disk-']);
-const taint = marking(
-  'taint',
-  '테인트',
-  /^[\w./-]+((=[\w.-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)-?|-)$/,
-  ['repair:NoSchedule', 'repair-'],
-);
-
 const kill = verb('kill', {
   on: 'kubernetes',
   about:
@@ -479,13 +395,6 @@ function objectsIn({ entities }: Scene): Nameable[] {
   return entities.filter(isObject).map(nameable);
 }
 
-function nodesIn({ entities }: Scene, isCordoned: boolean): Nameable<NodeView>[] {
-  return entities
-    .filter((one): one is NodeView => one.kind === 'node')
-    .filter((one) => one.isCordoned === isCordoned)
-    .map(nameable);
-}
-
 export function nameable<V extends ObjectView>(view: V): Nameable<V> {
   const object = `${view.id.slice(0, view.id.indexOf('/'))}/${view.name}`;
   const namespace = ('namespace' in view && view.namespace) || 'default';
@@ -580,10 +489,6 @@ export const kubectlVerbs = [
   save,
   edit,
   replace,
-  cordon,
-  uncordon,
-  label,
-  taint,
   kill,
   request,
   hangup,

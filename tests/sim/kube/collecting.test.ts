@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { RESOURCES } from '../../../src/components/controllers/sim/caches';
-import { referenceOf } from '../../../src/components/controllers/sim/owning';
+import { referenceOf, STRATEGIC } from '../../../src/components/controllers/sim/owning';
 import type { ControllersState } from '../../../src/components/controllers/types';
-import type { KubeObject } from '../../../src/kube/types';
+import type { KubeEvent, KubeObject } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
 
 /** The garbage collector, with kinds that no controller follows. */
@@ -110,6 +110,43 @@ it('a new leader knows all dependants before it lets an orphaning owner go', () 
 it('an owner of a kind that is not served is not taken for gone', () => {
   const ownerReferences = [{ apiVersion: 'a.b/v1', kind: 'Pod', name: 'a', uid: 'a' }];
   expect(family('map', 'secret', { ownerReferences }).codes()).toEqual([200, 200]);
+});
+
+it('a reference across namespaces costs its own object, and no sibling', () => {
+  const { cluster, owner, child, codes } = family('map', 'map');
+  const [reference] = (cluster.ask('GET', child).body as KubeObject).metadata.ownerReferences ?? [];
+  const metadata = { name: 'stray', ownerReferences: [reference] };
+  const strays = ['/api/v1/namespaces/kube-public/configmaps', KINDS.runtime[0]] as const;
+  cluster.create(strays[0], { metadata });
+  cluster.create(strays[1], { metadata, handler: 'a' });
+  cluster.for(0.3);
+  // A dangling reference has the collector look at the sibling.
+  const ownerReferences = [{ ...reference, name: 'never', uid: 'never', controller: false }];
+  cluster.ask('PATCH', child, { metadata: { ownerReferences } }, STRATEGIC);
+  cluster.for(0.3);
+  expect(codes()).toEqual([200, 200]);
+  const warnings = cluster
+    .stored<KubeEvent>('/registry/events/')
+    .filter(({ reason }) => reason === 'OwnerRefInvalidNamespace');
+  expect(warnings.map(({ message }) => message)).toEqual(
+    ['', 'kube-public'].map(
+      (namespace) =>
+        `ownerRef [v1/ConfigMap, namespace: ${namespace}, name: owner, uid: ${reference?.uid}] does not exist in namespace "${namespace}"`,
+    ),
+  );
+  // What lies in no namespace is never collected for such an owner.
+  cluster.ask('DELETE', owner);
+  cluster.for(0.3);
+  expect(strays.map((path) => cluster.ask('GET', `${path}/stray`).code)).toEqual([404, 200]);
+});
+
+it('two that own each other do not wait for each other', () => {
+  const { cluster, owner, child, codes } = family('map', 'secret');
+  const ownerReferences = [referenceOf(cluster.ask('GET', child).body as KubeObject)];
+  cluster.ask('PATCH', owner, { metadata: { ownerReferences } }, STRATEGIC);
+  cluster.ask('DELETE', owner, { propagationPolicy: 'Foreground' });
+  cluster.for(0.5);
+  expect(codes()).toEqual([404, 404]);
 });
 
 it('a kind is watched from when it is needed until it is not served', () => {

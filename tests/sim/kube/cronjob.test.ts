@@ -66,7 +66,7 @@ test.each([
   ['1.34.9', { startingDeadlineSeconds: 30 }, ['18:00', '08:01'], []],
   ['1.20.2', {}, ['18:00'], ['FailedNeedsStart']],
 ])(
-  'a night without a control plane (B1-09, kubernetes#42649): %s %j',
+  'B1-09: a night without a control plane (kubernetes#42649): %s %j',
   (release, spec, jobs, warnings) => {
     const cluster = evening(spec, release);
     // 1.20 looks every 10 s, and names a Job by its second.

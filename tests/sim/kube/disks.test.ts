@@ -102,6 +102,11 @@ describe('the provisioner', () => {
           spec.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0]?.values,
       ),
     ).toEqual([['node-a']]);
+    // The way out: somebody writes on the claim what the scheduler would have.
+    const annotations = { 'volume.kubernetes.io/selected-node': 'node-b' };
+    cluster.ask('PATCH', `${HERE}/persistentvolumeclaims/d`, { metadata: { annotations } }, MERGE);
+    cluster.for(20);
+    expect(running(cluster)).toEqual(['a', 'b']);
   });
 
   test('stopped, it makes nothing; Immediate spreads numbered claims; Retain keeps', () => {

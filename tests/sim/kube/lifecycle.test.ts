@@ -9,10 +9,11 @@ import { KubeCluster, upstream, web } from '../../support/kubeCluster';
 /** What controllers do about nodes that fall silent and namespaces that go, with real kubelets around them. */
 
 /** A pod on each node. Minutes pass here: etcd has one member, which seldom looks at its clock. */
-function clusterOf(nodes: number, pod: object = {}): KubeCluster {
+function clusterOf(nodes: number | readonly object[], pod: object = {}): KubeCluster {
   const etcd = { members: 1, heartbeat: '500ms', election: '2500ms' };
   const cluster = new KubeCluster({ cluster: { nodes, etcd }, ready: 15 });
-  cluster.type({ do: 'apply', objects: [web(nodes, 'nginx:1', pod)] });
+  const replicas = typeof nodes === 'number' ? nodes : nodes.length;
+  cluster.type({ do: 'apply', objects: [web(replicas, 'nginx:1', pod)] });
   cluster.for(5);
   return cluster;
 }
@@ -114,6 +115,32 @@ describe('many silent nodes', () => {
     expect(nodes(cluster).filter(isReady)).toHaveLength(1);
   });
 
+  it('keep their pods while they are most of their zone, and lose them when one is back', () => {
+    const cluster = clusterOf(5, IMPATIENT);
+    isolate(cluster, 'abc');
+    cluster.for(110);
+    expect(readyOn(cluster)).toEqual(['node-d', 'node-e']);
+    expect(effects(cluster)).toEqual(['NoSchedule', 'NoSchedule', 'NoSchedule']);
+    expect(pods(cluster).map(isActive)).toEqual(Array(5).fill(true));
+    cluster.act({ do: 'mend', from: 'node-c', to: null, oneWay: false });
+    cluster.for(100);
+    expect(told(cluster, 'evicted')).toHaveLength(2);
+  });
+
+  it('lose their pods if they are a whole zone, and another is there', () => {
+    const zones = [...'abcd'].map((letter) => ({
+      name: `node-${letter}`,
+      labels: { 'topology.kubernetes.io/zone': letter === 'd' ? 'west' : 'east' },
+    }));
+    const cluster = clusterOf(zones, IMPATIENT);
+    const stranded = pods(cluster).filter(({ spec }) => spec.nodeName !== 'node-d');
+    isolate(cluster, 'abc');
+    cluster.for(125);
+    expect(stranded.length).toBeGreaterThan(1);
+    expect(told(cluster, 'evicted')).toHaveLength(stranded.length);
+    expect(readyOn(cluster)).toEqual(Array(4).fill('node-d'));
+  });
+
   it('keep their pods if no node at all is heard', () => {
     const cluster = clusterOf(2, IMPATIENT);
     isolate(cluster, 'a');
@@ -132,6 +159,26 @@ it('a NoExecute taint drives out at once who does not tolerate it', () => {
   cluster.for(5);
   expect(secondsTo(cluster, 'evicted', 'asked')).toBe(0);
   expect(readyOn(cluster)).toEqual(['node-a', 'node-a']);
+});
+
+it('a pod is ready only while its readiness gate says so', () => {
+  const type = 'a.io/registered';
+  const cluster = clusterOf(1, { readinessGates: [{ conditionType: type }] });
+  const ready = () => pods(cluster)[0]?.status.conditions?.find((one) => one.type === 'Ready');
+  const after = (status: string) => {
+    const path = `/api/v1/namespaces/default/pods/${pods(cluster)[0]?.metadata.name}/status`;
+    cluster.ask('PATCH', path, { status: { conditions: [{ type, status }] } }, STRATEGIC);
+    cluster.for(0.5);
+    return ready()?.message ?? ready()?.status;
+  };
+  expect(ready()).toMatchObject({
+    reason: 'ReadinessGatesNotReady',
+    message: `corresponding condition of pod readiness gate "${type}" does not exist.`,
+  });
+  expect(['True', 'False'].map(after)).toEqual([
+    'True',
+    `the status of pod readiness gate "${type}" is not "True", but False`,
+  ]);
 });
 
 it('pods of a node that is deleted go after their quarantine', () => {

@@ -211,7 +211,14 @@ test('B1-05: a pod that names its node waits there for a claim that waits for th
     user('p', 'c', { nodeName: 'node-a' }),
   );
   cluster.for(30);
-  expect(events(cluster, 'WaitForFirstConsumer')).toMatchObject([{ count: 3 }]);
+  expect(events(cluster, 'WaitForFirstConsumer')).toMatchObject([
+    {
+      type: 'Normal',
+      message: 'waiting for first consumer to be created before binding',
+      count: 3,
+    },
+  ]);
+  expect(all(cluster, 'PersistentVolumeClaim')).toMatchObject([{ status: { phase: 'Pending' } }]);
   expect(said(cluster, 'FailedScheduling')).toEqual([]);
   expect(all<Pod>(cluster, 'Pod')[0]?.status.containerStatuses?.[0]?.state.waiting?.reason).toBe(
     'ContainerCreating',

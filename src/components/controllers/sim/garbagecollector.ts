@@ -5,7 +5,7 @@ import { type Change, follow, unfollow } from '../../../kube/client/informer';
 import type { Turn } from '../../../kube/daemon';
 import type { KubeObject, OwnerReference } from '../../../kube/types';
 import type { ControllersState } from '../types';
-import { type Cache, known, RESOURCES } from './caches';
+import { allKnown, type Cache, known, RESOURCES } from './caches';
 import { STRATEGIC } from './owning';
 import { ask, controller, type Desk, fail, must, type Sync, type SyncContext } from './syncing';
 
@@ -39,7 +39,7 @@ export const garbageCollector = controller<Graph>({
 interface Graph {
   /** `UID|CACHE/NAMESPACE/NAME`. */
   readonly dependents: SortedMap<true>;
-  /** Uids of owners that do not exist, newest last: nobody has to ask again. */
+  /** Owners that do not exist (`identityOf`), newest last: nobody has to ask again. */
   readonly absent: readonly string[];
   /** By their uids: keys of owners that wait for their dependants. */
   readonly waiting: SortedMap<string>;
@@ -132,7 +132,8 @@ function hear({ informer, type, object, before }: Change, desk: Desk<Graph>): vo
   if (type === 'deleted' || isReplaced) {
     const gone = before ?? object;
     const dependents = dependentsOf(desk.memory, gone);
-    if (dependents.length > 0) desk.remember((graph) => withAbsent(graph, gone.metadata.uid));
+    const identity = identityOf({ ...gone.metadata, kind: gone.kind }, gone.metadata.namespace);
+    if (dependents.length > 0) desk.remember((graph) => withAbsent(graph, identity));
     for (const dependent of dependents) desk.queue(dependent);
   }
   const { uid } = object.metadata;
@@ -157,8 +158,13 @@ function blocks(object: KubeObject, uid: string): boolean {
   return owners(object).some((one) => one.uid === uid && one.blockOwnerDeletion === true);
 }
 
-function withAbsent(graph: Graph, uid: string): Graph {
-  return { ...graph, absent: [...graph.absent, uid].slice(-REMEMBERED) };
+/** A uid is not enough: one reference that looks in the wrong place would cost an owner all its dependants (kubernetes#65200). */
+function identityOf({ kind, name, uid }: Omit<OwnerReference, 'apiVersion'>, namespace = '') {
+  return `${kind}/${namespace}/${name}/${uid}`;
+}
+
+function withAbsent(graph: Graph, identity: string): Graph {
+  return { ...graph, absent: [...graph.absent, identity].slice(-REMEMBERED) };
 }
 
 /** Keys in this controller's queue. */
@@ -265,9 +271,13 @@ function* collect(job: SyncContext<Graph>, object: KubeObject): Sync {
     return;
   }
   // An owner that waits for it also waits for what depends on it.
-  const hasDependents = dependentsOf(job.memory, object).length > 0;
-  const propagationPolicy = waiting.length > 0 && hasDependents ? 'Foreground' : policyOf(object);
-  const { uid, resourceVersion } = object.metadata;
+  const below = waiting.length > 0 ? dependentsOf(job.memory, object) : [];
+  const propagationPolicy = below.length > 0 ? 'Foreground' : policyOf(object);
+  const mayBeCircle = below.some((key) => {
+    const dependent = objectOf(job, key);
+    return dependent !== null && isGoing(dependent, FOREGROUND);
+  });
+  const { uid, resourceVersion } = (mayBeCircle ? yield* unblock(job, object) : object).metadata;
   job.note('collected', { object: job.key, owners: owners(object).map((owner) => owner.name) });
   const answer = yield* ask({
     method: 'DELETE',
@@ -275,6 +285,16 @@ function* collect(job: SyncContext<Graph>, object: KubeObject): Sync {
     body: { preconditions: { uid, resourceVersion }, propagationPolicy },
   });
   if (answer.code !== 404) yield* must(answer);
+}
+
+/** Owners that own each other would wait for each other for ever: this one holds nobody up any more. */
+function* unblock(job: SyncContext<Graph>, object: KubeObject): Sync<KubeObject> {
+  const { resourceVersion } = object.metadata;
+  const ownerReferences = owners(object).map((one) =>
+    one.blockOwnerDeletion ? { ...one, blockOwnerDeletion: false } : one,
+  );
+  const path = pathTo(job, job.key, object);
+  return yield* must(yield* ask(patch(path, MERGE, { resourceVersion, ownerReferences })));
 }
 
 function policyOf({ metadata }: KubeObject): string {
@@ -289,20 +309,25 @@ function* stateOf(
   object: KubeObject,
   owner: OwnerReference,
 ): Sync<'solid' | 'waiting' | 'absent'> {
-  if (job.memory.absent.includes(owner.uid)) return 'absent';
+  const places = ['', object.metadata.namespace];
+  if (places.some((one) => job.memory.absent.includes(identityOf(owner, one)))) return 'absent';
   if (isThere(job, object, owner)) return 'solid';
   const mapping = mappingOf(job.memory, owner) ?? (yield* discovered(job, owner));
   const { apiVersion, resource, isNamespaced } = mapping;
   const namespace = isNamespaced ? object.metadata.namespace : undefined;
   // What lies in no namespace cannot say where its owner would be, and is never collected.
-  if (isNamespaced && namespace === undefined) return 'solid';
+  if (isNamespaced && namespace === undefined) {
+    warnOfStray(job, object, owner, mapping);
+    return 'solid';
+  }
   const answer = yield* ask({
     method: 'GET',
     path: pathOf(mapping, { namespace, name: owner.name }),
   });
   const found = answer.code === 404 ? null : yield* must<KubeObject>(answer);
   if (found?.metadata.uid !== owner.uid) {
-    job.remember((graph) => withAbsent(graph, owner.uid));
+    job.remember((graph) => withAbsent(graph, identityOf(owner, namespace)));
+    warnOfStray(job, object, owner, mapping);
     return 'absent';
   }
   if (!job.caches.informers[cacheFor(mapping)]?.hasSynced) {
@@ -311,6 +336,21 @@ function* stateOf(
     job.queue(job.key, SECOND);
   }
   return isGoing(found, FOREGROUND) ? 'waiting' : 'solid';
+}
+
+/** Its owner lives, but in another namespace (graph_builder.go, reportInvalidNamespaceOwnerRef). */
+function warnOfStray(
+  job: SyncContext<Graph>,
+  object: KubeObject,
+  { apiVersion, kind, name, uid }: OwnerReference,
+  mapping: Mapping,
+): void {
+  const { namespace = '' } = object.metadata;
+  const all: readonly KubeObject[] = allKnown(job.caches, cacheFor(mapping) as Cache);
+  const home = all.find(({ metadata }) => metadata.uid === uid)?.metadata.namespace;
+  if (home === undefined || home === namespace) return;
+  const message = `ownerRef [${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}] does not exist in namespace "${namespace}"`;
+  job.report(object, 'Warning', 'OwnerRefInvalidNamespace', message);
 }
 
 interface ResourceList {

@@ -82,7 +82,7 @@ interface Left {
   readonly resources: string[];
   readonly finalizers: string[];
   readonly errors: string[];
-  /** Group versions of which nobody can say what they hold. */
+  /** Group versions of which nobody can say what they hold, each with why. */
   readonly stale: string[];
   /** Until all of it may be gone. */
   seconds: number;
@@ -161,7 +161,13 @@ function isPods({ group, resource }: Served): boolean {
 function* empty(job: SyncContext<null>, since: string): Sync<Left> {
   const stale: string[] = [];
   const kinds = [...(yield* discover('/api', stale)), ...(yield* discover('/apis', stale))];
-  const left: Left = { resources: [], finalizers: [], errors: [], stale, seconds: 0 };
+  // Before discovery was aggregated, each group was asked by itself, and answered 503.
+  const told = stale.map((one) =>
+    isSince(job.release, 27)
+      ? `${one}: stale GroupVersion discovery: ${one}`
+      : `${one}: the server is currently unable to handle the request`,
+  );
+  const left: Left = { resources: [], finalizers: [], errors: [], stale: told, seconds: 0 };
   for (const some of [kinds.filter(isPods), kinds.filter((one) => !isPods(one))]) {
     // No pod outlives what it needs or what guards it; the conditions keep quiet about it (OrderedNamespaceDeletion).
     if (left.resources.length > 0 && isSince(job.release, 33))
@@ -199,7 +205,7 @@ function* clear(job: SyncContext<null>, kind: Served, since: string, left: Left)
 
 /** client-go discovery, ErrGroupDiscoveryFailed. */
 function undiscovered(stale: readonly string[]): string[] {
-  const all = stale.map((one) => `${one}: stale GroupVersion discovery: ${one}`).sort();
+  const all = stale.toSorted();
   return all.length === 0
     ? []
     : [`unable to retrieve the complete list of server APIs: ${all.join(', ')}`];

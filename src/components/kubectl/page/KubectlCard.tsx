@@ -3,7 +3,7 @@ import { useSay } from '../../../ui/i18n';
 import { printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 
-/** What was typed, and what kubectl has printed, verbatim; the newest first. */
+/** What was typed, and what kubectl has printed, verbatim; the newest first. A line that comes again is counted. */
 export default function KubectlCard({ id }: { id: string }) {
   const say = useSay();
   const words = kubectlTexts[useOrreryState(({ view }) => view.lang)];
@@ -23,9 +23,10 @@ export default function KubectlCard({ id }: { id: string }) {
                   <time>{printTime(since)}</time>
                   <span className="mono" lang="en">
                     {line}
-                    {output.map((text) => (
+                    {counted(output).map(([text, times]) => (
                       <span key={text} className={failed ? 'answer no' : 'answer'}>
                         {text}
+                        {times > 1 && ` ×${times}`}
                       </span>
                     ))}
                     {endedAt === null && <span className="answer">…</span>}
@@ -38,6 +39,12 @@ export default function KubectlCard({ id }: { id: string }) {
       <Recent entity={id} />
     </article>
   );
+}
+
+function counted(lines: readonly string[]) {
+  const times = new Map<string, number>();
+  for (const line of lines) times.set(line, (times.get(line) ?? 0) + 1);
+  return [...times];
 }
 
 export const kubectlTexts = {

@@ -9,13 +9,13 @@ import { annotationOf, LAST_APPLIED } from '../../apiserver/sim/fields/managers'
 import { type Paths, union } from '../../apiserver/sim/fields/sets';
 import { isFields, mergePatched, strategicPatched } from '../../apiserver/sim/patching';
 import { groupOf } from '../../apiserver/sim/status';
-import type { Heard, Manifest, Named, Order, SavedFile } from '../types';
+import type { Draining, Heard, Manifest, Named, Order, SavedFile } from '../types';
 import { type Fault, ownWords, refusedWith } from './complaints';
 import { labelled, tainted } from './nodePatches';
 import { type Fields, patchFor } from './threeWayPatch';
 
 /**
- * What each command does, written as kubectl goes about it (kubectl pkg/cmd/apply, delete, scale, drain): it wishes
+ * What each command does, written as kubectl goes about it (kubectl pkg/cmd/apply, delete, scale): it wishes
  * for something and goes on with what it hears. Nobody keeps a generator: it is run again with all that it has heard.
  */
 export type Errand = Generator<Wish, void, Heard>;
@@ -31,6 +31,9 @@ export interface Terminal {
   readonly input: SavedFile | undefined;
   /** As an errand's last deed only: what stands before a wish is done several times. */
   write(name: string, file: SavedFile): void;
+  /** What the errand before has left to do, and how this one leaves something to the next. */
+  readonly left: Draining | undefined;
+  leave(rest: Draining): void;
   /** What the command's errands before this one have printed. */
   readonly printed: readonly string[];
   print(line: string): void;
@@ -39,7 +42,10 @@ export interface Terminal {
 
 /** A command's errands go one after the other, whether or not those before have failed; null = there is none left. */
 export function errandOf(
-  order: Exclude<Order, { verb: 'setImage' | 'rollBack' | 'expose' }>,
+  order: Exclude<
+    Order,
+    { verb: 'setImage' | 'rollBack' | 'expose' | 'cordon' | 'uncordon' | 'drain' }
+  >,
   position: number,
   terminal: Terminal,
 ): Errand | null {
@@ -58,11 +64,8 @@ export function errandOf(
       return withFile(terminal, order);
     case 'scale':
       return scale(terminal, order);
-    case 'label':
-    case 'taint':
-      return mark(terminal, order);
     default:
-      return cordon(terminal, order);
+      return mark(terminal, order);
   }
 }
 
@@ -387,14 +390,16 @@ type Removal = Extract<Order, { verb: 'delete' }>;
 const FORCED =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.';
 
-function* remove(terminal: Terminal, { object, gracePeriod }: Removal): Errand {
+const POLICIES = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' };
+
+function* remove(terminal: Terminal, { object, gracePeriod, cascade }: Removal): Errand {
   if (gracePeriod === 0) terminal.print(FORCED);
   const found = yield* chosen(terminal, object);
   if (found === null) return;
   const { kind, names, namespace } = found;
   const uids = new Map<string, string>();
   const body = {
-    propagationPolicy: 'Background',
+    propagationPolicy: POLICIES[cascade ?? 'background'],
     ...(gracePeriod !== null && { gracePeriodSeconds: gracePeriod }),
   };
   const within = namespace === undefined ? '' : ` from ${namespace} namespace`;
@@ -539,23 +544,6 @@ function* scale(terminal: Terminal, { object, replicas }: Scaling): Errand {
     });
     if (hasGoneWell(terminal, done)) terminal.print(`${nameOf(kind, name)} scaled`);
   }
-}
-
-type Cordoning = Extract<Order, { verb: 'cordon' | 'uncordon' }>;
-
-function* cordon(terminal: Terminal, { verb, node }: Cordoning): Errand {
-  const path = pathOf({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
-  const seen = yield* ask({ method: 'GET', path });
-  if (!hasGoneWell(terminal, seen)) return;
-  const { spec } = seen.body as { readonly spec?: { readonly unschedulable?: boolean } };
-  const isCordoned = spec?.unschedulable === true;
-  if (isCordoned === (verb === 'cordon')) {
-    terminal.print(`node/${node} already ${verb}ed`);
-    return;
-  }
-  const body = { spec: { unschedulable: verb === 'cordon' ? true : null } };
-  const done = yield* ask({ method: 'PATCH', path, headers: STRATEGIC, body });
-  if (hasGoneWell(terminal, done)) terminal.print(`node/${node} ${verb}ed`);
 }
 
 type Marking = Extract<Order, { verb: 'label' | 'taint' }>;

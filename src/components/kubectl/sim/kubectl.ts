@@ -13,9 +13,18 @@ import {
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
 import { lineOf } from '../typedLine';
-import type { Complaint, Heard, KubectlBody, KubectlState, Order, Running } from '../types';
+import type {
+  Complaint,
+  Draining,
+  Heard,
+  KubectlBody,
+  KubectlState,
+  Order,
+  Running,
+} from '../types';
 import { spoken } from '../verbs';
 import { printComplaints } from './complaints';
+import { cordon, drain } from './drain';
 import { errandOf, type Terminal, type Wish } from './errands';
 import { rollOut } from './rollouts';
 
@@ -154,10 +163,15 @@ function proceed(turn: KubectlTurn, from: Running): void {
     const lines: string[] = [];
     const complaints: Complaint[] = [];
     const { errand: position } = command;
+    const rest: { left?: Draining } = {};
     const terminal: Terminal = {
       input: command.input,
       write: (name, file) => {
         turn.state = { ...turn.state, files: turn.state.files.with(name, file) };
+      },
+      left: command.left,
+      leave: (left) => {
+        rest.left = left;
       },
       printed: command.printed,
       print: (line) => lines.push(line),
@@ -178,8 +192,10 @@ function proceed(turn: KubectlTurn, from: Running): void {
       fulfil(turn, step.value, command);
       return;
     }
+    const { left: _, ...done } = command;
     command = {
-      ...command,
+      ...done,
+      ...rest,
       errand: position + 1,
       heard: [],
       printed: output,
@@ -213,7 +229,17 @@ function keep(turn: KubectlTurn, command: Running): void {
 }
 
 function errandAt(order: Order, position: number, terminal: Terminal) {
-  if (order.verb !== 'setImage' && order.verb !== 'rollBack' && order.verb !== 'expose')
-    return errandOf(order, position, terminal);
-  return position === 0 ? rollOut(terminal, order) : null;
+  switch (order.verb) {
+    case 'setImage':
+    case 'rollBack':
+    case 'expose':
+      return position === 0 ? rollOut(terminal, order) : null;
+    case 'cordon':
+    case 'uncordon':
+      return position === 0 ? cordon(terminal, order.node, order.verb) : null;
+    case 'drain':
+      return position === 0 || terminal.left ? drain(terminal, order) : null;
+    default:
+      return errandOf(order, position, terminal);
+  }
 }

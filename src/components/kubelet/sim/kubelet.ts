@@ -25,6 +25,7 @@ import { changeWorker, runtimeOf, say, setMachine, setRuntime, workerOf } from '
 import { hearMirror, isMirror, tendMirror } from './mirrorPod';
 import { refusalOf } from './nodeAdmission';
 import { hearNode, NEW_NODE, startNode, tendNode, tickNode } from './nodeStatus';
+import { gatesOf } from './podStatus';
 import { answerCall, beginAsking, hearAsking } from './podTalk';
 import {
   closePod,
@@ -197,11 +198,12 @@ function hearPod(turn: KubeletTurn, { type, object, before }: Change<Pod>): void
   reconcileStatus(turn, worker.pod, object);
 }
 
-/** A status is the kubelet's own word: it learns nothing from it. */
-function isNews({ metadata: before }: Pod, { metadata }: Pod): boolean {
+/** A status is the kubelet's own word: it learns nothing from it but what others say of its readiness gates. */
+function isNews(before: Pod, pod: Pod): boolean {
   return (
-    before.generation !== metadata.generation ||
-    before.deletionTimestamp !== metadata.deletionTimestamp
+    before.metadata.generation !== pod.metadata.generation ||
+    before.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
+    gatesOf(before).message !== gatesOf(pod).message
   );
 }
 

@@ -245,7 +245,7 @@ function conditionsOf(
   return [
     { type: 'PodReadyToStartContainers', status: hasSandbox ? 'True' : 'False' },
     { type: 'Initialized', ...initializationOf(pod, statuses, phase) },
-    { type: 'Ready', ...ready },
+    { type: 'Ready', ...(ready.status === 'True' ? gatesOf(pod) : ready) },
     { type: 'ContainersReady', ...ready },
     { type: 'PodScheduled', status: 'True' },
   ];
@@ -257,6 +257,19 @@ function readinessOf(unready: readonly Container[], phase: PodStatus['phase']): 
   if (unready.length === 0) return { status: 'True' };
   const message = `containers with unready status: ${listed(unready)}`;
   return { status: 'False', reason: 'ContainersNotReady', message };
+}
+
+/** Somebody else has a say, too: a load balancer's controller, for one (status/generate.go, GeneratePodReadyCondition). */
+export function gatesOf({ spec, status }: Pod): Omit<Said, 'type'> {
+  const shut = (spec.readinessGates ?? []).flatMap(({ conditionType }) => {
+    const says = status?.conditions?.find(({ type }) => type === conditionType)?.status;
+    const gate = `pod readiness gate "${conditionType}"`;
+    if (says === undefined) return `corresponding condition of ${gate} does not exist.`;
+    return says === 'True' ? [] : `the status of ${gate} is not "True", but ${says}`;
+  });
+  return shut.length === 0
+    ? { status: 'True' }
+    : { status: 'False', reason: 'ReadinessGatesNotReady', message: shut.join(', ') };
 }
 
 function initializationOf(

@@ -1,0 +1,305 @@
+import { describe, expect, test } from 'vitest';
+import { disksAt } from '../../../src/components/controllers/diskScenery';
+import { lanesAt } from '../../../src/components/controllers/laneViews';
+import { namespaceAt, servicesAt } from '../../../src/components/controllers/serviceViews';
+import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
+import { whyShort } from '../../../src/components/controllers/workloads';
+import { lookUp } from '../../../src/scenario/outcome';
+import { readDocument } from '../../../src/scenario/read';
+import { told } from '../../scenario/shipped';
+import { autoscaler, batchJob, KubeCluster, web } from '../../support/kubeCluster';
+
+/** Each controller heals one thing that no other does; and whoever has switched it off is told so. */
+
+const etcd = { members: 1, heartbeat: '500ms', election: '2500ms' };
+const object = (apiVersion: string, kind: string, metadata: object, rest: object = {}) => ({
+  apiVersion,
+  kind,
+  metadata: { name: 'web', ...metadata },
+  ...rest,
+});
+const core = (kind: string, spec?: object, metadata = {}) =>
+  object('v1', kind, metadata, spec && { spec });
+const containers = [{ name: 'c', image: 'nginx:1' }];
+const pod = (name: string, spec = {}) => core('Pod', { containers, ...spec }, { name });
+const workload = (kind: string, more = {}) => ({ ...web(1, 'nginx:1', more), kind });
+const service = core('Service', { selector: { app: 'web' }, ports: [{ port: 80 }] });
+const size = { storage: '1Gi' };
+const wish = { accessModes: ['ReadWriteOnce'], resources: { requests: size } };
+const claim = core('PersistentVolumeClaim', wish);
+const volume = core('PersistentVolume', {
+  accessModes: wish.accessModes,
+  capacity: size,
+  hostPath: { path: '/mnt' },
+});
+const namespace = core('Namespace');
+const quota = core('ResourceQuota', { hard: { pods: '1' } });
+const ephemeral = { volumes: [{ name: 'v', ephemeral: { volumeClaimTemplate: { spec: wish } } }] };
+const role = (name: string, rest: object) =>
+  object('rbac.authorization.k8s.io/v1', 'ClusterRole', { name, labels: { part: name } }, rest);
+const { template } = web(1).spec;
+
+interface Ailment {
+  readonly objects: readonly object[];
+  /** A path that is deleted then. */
+  readonly deleted?: string;
+  /** When it is healed, something lies below this key, with something at that path … */
+  readonly has?: readonly [key: string, path?: string];
+  /** … or nothing does any more. */
+  readonly lacks?: string;
+  /** Seconds; 1 if absent. */
+  readonly within?: number;
+}
+
+const HERE = '/api/v1/namespaces/default';
+const POD: Ailment['has'] = ['pods/'];
+const AILMENTS: Readonly<Record<string, Ailment>> = {
+  deployment: { objects: [web(1)], has: ['replicasets/'] },
+  replicaset: { objects: [web(1)], has: POD },
+  replicationcontroller: { objects: [core('ReplicationController', { template })], has: POD },
+  statefulset: { objects: [workload('StatefulSet')], has: POD },
+  daemonset: {
+    objects: [
+      object('apps/v1', 'DaemonSet', {}, { spec: { selector: web(1).spec.selector, template } }),
+    ],
+    has: POD,
+  },
+  job: { objects: [batchJob('j', 'true')], has: POD },
+  cronjob: {
+    objects: [
+      object(
+        'batch/v1',
+        'CronJob',
+        {},
+        {
+          spec: { schedule: '@every 1s', jobTemplate: { spec: batchJob('j', 'true').spec } },
+        },
+      ),
+    ],
+    has: ['jobs/'],
+    within: 2,
+  },
+  'ttl-after-finished': {
+    objects: [batchJob('j', 'true', { completions: 0, ttlSecondsAfterFinished: 0 })],
+    lacks: 'jobs/',
+  },
+  'node-lifecycle': {
+    objects: [core('Node')],
+    has: ['minions/web', 'status.conditions.Ready'],
+    within: 3,
+  },
+  'taint-eviction': {
+    objects: [
+      core('Node', { taints: [{ key: 'a', effect: 'NoExecute' }] }),
+      pod('p', { nodeName: 'web' }),
+    ],
+    has: ['pods/', 'metadata.deletionTimestamp'],
+  },
+  'node-ipam': { objects: [core('Node')], has: ['minions/web', 'spec.podCIDR'] },
+  'garbage-collector': {
+    objects: [web(0)],
+    deleted: '/apis/apps/v1/namespaces/default/deployments/web',
+    lacks: 'replicasets/',
+  },
+  'pod-garbage-collector': {
+    objects: [core('Pod', { containers, schedulerName: 'none' }, { finalizers: ['a.b/c'] })],
+    deleted: `${HERE}/pods/web`,
+    has: ['pods/', 'status.phase=Failed'],
+    within: 21,
+  },
+  namespace: {
+    objects: [namespace],
+    deleted: '/api/v1/namespaces/web',
+    lacks: 'namespaces/web',
+    within: 6,
+  },
+  serviceaccount: { objects: [namespace], has: ['serviceaccounts/web/default'] },
+  'root-ca-certificate-publisher': {
+    objects: [namespace],
+    has: ['configmaps/web/kube-root-ca.crt'],
+  },
+  'clusterrole-aggregation': {
+    objects: [
+      role('few', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }] }),
+      role('sum', {
+        aggregationRule: { clusterRoleSelectors: [{ matchLabels: { part: 'few' } }] },
+      }),
+    ],
+    has: ['clusterroles/sum', 'rules.0'],
+  },
+  disruption: {
+    objects: [object('policy/v1', 'PodDisruptionBudget', {}, { spec: { minAvailable: 1 } })],
+    has: ['poddisruptionbudgets/', 'status.observedGeneration=1'],
+  },
+  'horizontal-pod-autoscaler': {
+    objects: [web(1), autoscaler(2, 3)],
+    has: ['deployments/', 'spec.replicas=2'],
+    within: 16,
+  },
+  endpoints: { objects: [service], has: ['services/endpoints/default/web'] },
+  endpointslice: { objects: [service], has: ['endpointslices/default/web'] },
+  resourcequota: { objects: [quota], has: ['resourcequotas/', 'status.used'] },
+  'persistentvolume-binder': {
+    objects: [volume, claim],
+    has: ['persistentvolumeclaims/', 'status.phase=Bound'],
+  },
+  'persistentvolumeclaim-protection': {
+    objects: [claim],
+    deleted: `${HERE}/persistentvolumeclaims/web`,
+    lacks: 'persistentvolumeclaims/',
+  },
+  'persistentvolume-protection': {
+    objects: [volume],
+    deleted: '/api/v1/persistentvolumes/web',
+    lacks: 'persistentvolumes/',
+  },
+  'ephemeral-volume': { objects: [pod('p', ephemeral)], has: ['persistentvolumeclaims/'] },
+};
+
+const flags = {
+  'leader-elect': false,
+  'allocate-node-cidrs': true,
+  'cluster-cidr': '10.244.0.0/16',
+  'node-startup-grace-period': '1s',
+  'node-monitor-period': '1s',
+};
+const healthy = new KubeCluster({ cluster: { nodes: 1, etcd, controllers: { flags } }, ready: 10 });
+
+function heals(cluster: KubeCluster, { objects, deleted, has, lacks, within = 1 }: Ailment) {
+  expect(cluster.type({ do: 'apply', objects }).failed).toBe(false);
+  cluster.for(0.2);
+  if (deleted) expect(cluster.ask('DELETE', deleted).code).toBe(200);
+  cluster.for(within);
+  const [key = lacks, [path = 'kind', value] = []] = [has?.[0], has?.[1]?.split('=')];
+  const found = cluster.stored(`/registry/${key}`).map((one) => lookUp(one, path));
+  return lacks
+    ? found.length === 0
+    : found.some((one) => (value ? String(one) === value : one !== undefined));
+}
+
+test.each(CONTROLLERS.map(({ name }) => name))(
+  'without the %s something stays as it is',
+  (name) => {
+    const ailment = AILMENTS[name.replace(/-controller$/, '')] ?? expect.fail('what does it heal?');
+    const without = healthy.fork();
+    without.act({ do: 'flags', target: 'controller-manager', set: { controllers: `-${name},*` } });
+    without.for(1.5);
+    expect([healthy.fork(), without].map((cluster) => heals(cluster, ailment))).toEqual([
+      true,
+      false,
+    ]);
+  },
+);
+
+/** A run in which somebody restarts the manager without some controllers, as the lanes' button does. */
+function runWithout(names: readonly string[], cluster: object, timeline: object[], until: number) {
+  const controllers = [...names.map((name) => `-${name}-controller`), '*'].join();
+  const read = readDocument({
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: `without-${names[0]}`, title: 'Test' },
+    until: `${until}s`,
+    cluster: { nodes: 1, etcd, controllers: { flags: { 'leader-elect': false } }, ...cluster },
+    timeline: [
+      { at: '10s', do: 'flags', target: 'controller-manager', set: { controllers } },
+      ...timeline,
+    ],
+  });
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+  const { history } = told(read.scenario, 1);
+  const step = history.stepAt(until * 1e6);
+  return { history, step, at: until * 1e6, world: history.worldAt(step) };
+}
+
+describe('whoever has switched one off is told', () => {
+  const named = (name: string, more = {}, place = 'default') => ({
+    ...web(1, 'nginx:1', more),
+    metadata: { name, namespace: place },
+  });
+  const uses = {
+    containers: [{ ...containers[0], volumeMounts: [{ name: 'v', mountPath: '/v' }] }],
+    volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'web' } }],
+  };
+  const blamed = (moment: ReturnType<typeof runWithout>, key: string) => {
+    const { cause, values, links } = whyShort(moment, { id: `deployment/${key}` }) ?? {};
+    expect(cause).toBe('switchedOff');
+    expect(links?.at(-1)?.lines.join()).toContain(`-${values?.controller}`);
+    return `${values?.controller} ${values?.kind}`;
+  };
+  const OFF = [
+    'endpointslice',
+    'namespace',
+    'serviceaccount',
+    'garbage-collector',
+    'resourcequota',
+    'persistentvolume-binder',
+    'ephemeral-volume',
+    'node-lifecycle',
+  ];
+  const [full, gone] = ['full', 'gone'].map((name) => core('Namespace', undefined, { name }));
+  const moment = runWithout(
+    OFF,
+    {},
+    [
+      {
+        at: '9s',
+        do: 'apply',
+        objects: [
+          full,
+          gone,
+          named('doomed'),
+          { ...quota, metadata: { name: 'q', namespace: 'full' } },
+        ],
+      },
+      {
+        at: '12s',
+        do: 'apply',
+        objects: [
+          ...[namespace, service, volume, claim],
+          ...[named('stored', uses), named('scratch', ephemeral)],
+          ...[named('new', {}, 'web'), named('counted', {}, 'full')],
+        ],
+      },
+      { at: '13s', do: 'delete', object: 'namespace/gone' },
+      { at: '13s', do: 'delete', object: 'deployment/doomed', cascade: 'foreground' },
+      { at: '13s', do: 'delete', object: 'pod', namespace: 'full' },
+      { at: '18s', do: 'crash', target: 'node-a' },
+      { at: '18s', do: 'apply', objects: [named('plain')] },
+    ],
+    20,
+  );
+
+  test.each([
+    ['default/stored', 'persistentvolume-binder-controller PersistentVolumeClaim'],
+    ['default/scratch', 'ephemeral-volume-controller PersistentVolumeClaim'],
+    ['default/doomed', 'garbage-collector-controller Deployment'],
+    ['default/plain', 'node-lifecycle-controller Node'],
+    ['web/new', 'serviceaccount-controller ServiceAccount'],
+    ['full/counted', 'resourcequota-controller ResourceQuota'],
+  ])('by "Why 0/1?" of %s', (key, whom) => {
+    expect(blamed(moment, key)).toBe(whom);
+  });
+
+  test('by the lanes, the Service, the namespace and the claim', () => {
+    expect(lanesAt(moment).copies[0]?.off.toSorted()).toEqual(
+      OFF.map((name) => `${name}-controller`).sort(),
+    );
+    expect(servicesAt(moment, { id: 'service/default/web' }).service?.cause).toBe('switchedOff');
+    expect(namespaceAt(moment, { id: 'namespace/gone' })?.cause).toBe('switchedOff');
+    expect(disksAt(moment)?.rows.find(({ key }) => key === 'default/web')?.claims).toMatchObject([
+      { cause: 'off', by: 'persistentvolume-binder-controller' },
+    ]);
+  });
+
+  test('by a pod whose disk nobody attaches', () => {
+    const name = 'persistentvolume-attach-detach';
+    const waiting = runWithout(
+      [name],
+      { storage: { driver: 'csi' }, cloud: { flags: { 'leader-elect': false } } },
+      [{ at: '12s', do: 'apply', objects: [claim, named('stored', uses)] }],
+      25,
+    );
+    expect(blamed(waiting, 'default/stored')).toBe(`${name}-controller PersistentVolumeClaim`);
+    expect(disksAt(waiting)?.rows[0]?.pods).toMatchObject([{ absent: `${name}-controller` }]);
+  });
+});
