@@ -65,7 +65,7 @@ class Witness {
     const store = event?.to.startsWith('etcd/') && newestStore(membersIn(world));
     if (!store || store.revision <= this.revision) return;
     for (const { type, kv } of store.changes) {
-      if (kv.mod <= this.revision || /^\/registry\/(events|\w*leases)\//.test(kv.key)) continue;
+      if (kv.mod <= this.revision || !/^\/registry\/(?!events|\w*leases)/.test(kv.key)) continue;
       const before = this.objects.get(kv.key);
       const now = type === 'DELETE' ? undefined : decode(kv);
       if (now) this.objects.set(kv.key, now);
@@ -313,14 +313,23 @@ function live(seed: number): Set<string> {
     suffer([{ kind, target, after: upTo(400), lasts: upTo(any(2_000, 20_000)) }], busy);
   }
 
-  // What was created or deleted and never seen is waited for up to 5 minutes.
-  const deadline = cluster.now + 400;
-  deeds.gate('a', 'False');
-  do {
-    deeds.release();
-    pass(5);
-  } while (witness.undone().length > 0 && cluster.now < deadline);
-  expect(witness.undone()).toEqual([]);
+  const settle = () => {
+    // What was created or deleted and never seen is waited for up to 5 minutes.
+    const deadline = cluster.now + 400;
+    do {
+      deeds.release();
+      pass(3);
+    } while (witness.undone().length > 0 && cluster.now < deadline);
+    expect(witness.undone()).toEqual([]);
+  };
+  settle();
+  // In a busy world any change mends a list. Here one pod's readiness is the only news.
+  deeds.furnish('a');
+  settle();
+  for (const status of ['True', 'False']) {
+    deeds.gate('a', status);
+    settle();
+  }
   return witness.met;
 }
 

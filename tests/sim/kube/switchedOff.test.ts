@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { disksAt } from '../../../src/components/controllers/diskScenery';
 import { lanesAt } from '../../../src/components/controllers/laneViews';
 import { namespaceAt, servicesAt } from '../../../src/components/controllers/serviceViews';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
 import { whyShort } from '../../../src/components/controllers/workloads';
+import { disksAt } from '../../../src/components/storage/diskScenery';
 import { lookUp } from '../../../src/scenario/outcome';
 import { readDocument } from '../../../src/scenario/read';
 import { told } from '../../scenario/shipped';
