@@ -49,6 +49,7 @@ test('a right click on a node offers what can be done to it, and does it', async
     'Isolate',
     'Delete',
     'Cordon',
+    'Drain',
   ]);
   await menu.getByRole('button', { name: 'Cordon' }).click();
   await expect(menu).toBeHidden();
