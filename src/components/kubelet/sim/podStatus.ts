@@ -245,7 +245,7 @@ function conditionsOf(
   return [
     { type: 'PodReadyToStartContainers', status: hasSandbox ? 'True' : 'False' },
     { type: 'Initialized', ...initializationOf(pod, statuses, phase) },
-    { type: 'Ready', ...((ready.status === 'True' && closedGates(pod)) || ready) },
+    { type: 'Ready', ...(ready.status === 'True' ? gatesOf(pod) : ready) },
     { type: 'ContainersReady', ...ready },
     { type: 'PodScheduled', status: 'True' },
   ];
@@ -259,19 +259,17 @@ function readinessOf(unready: readonly Container[], phase: PodStatus['phase']): 
   return { status: 'False', reason: 'ContainersNotReady', message };
 }
 
-/** Conditions that somebody else has to write before the pod counts as ready; null = all are true (GeneratePodReadyCondition). */
-export function closedGates({ spec, status }: Pod): Omit<Said, 'type'> | null {
-  const closed = (spec.readinessGates ?? []).flatMap(({ conditionType: gate }) => {
-    const said = status?.conditions?.find(({ type }) => type === gate)?.status;
-    if (said === undefined)
-      return `corresponding condition of pod readiness gate "${gate}" does not exist.`;
-    return said === 'True'
-      ? []
-      : `the status of pod readiness gate "${gate}" is not "True", but ${said}`;
+/** Somebody else has a say, too: a load balancer's controller, for one (status/generate.go, GeneratePodReadyCondition). */
+export function gatesOf({ spec, status }: Pod): Omit<Said, 'type'> {
+  const shut = (spec.readinessGates ?? []).flatMap(({ conditionType }) => {
+    const says = status?.conditions?.find(({ type }) => type === conditionType)?.status;
+    const gate = `pod readiness gate "${conditionType}"`;
+    if (says === undefined) return `corresponding condition of ${gate} does not exist.`;
+    return says === 'True' ? [] : `the status of ${gate} is not "True", but ${says}`;
   });
-  return closed.length === 0
-    ? null
-    : { status: 'False', reason: 'ReadinessGatesNotReady', message: closed.join(', ') };
+  return shut.length === 0
+    ? { status: 'True' }
+    : { status: 'False', reason: 'ReadinessGatesNotReady', message: shut.join(', ') };
 }
 
 function initializationOf(
