@@ -118,8 +118,8 @@ lesson:
     clauses:
       - en: The control plane is spread over three zones.
         ko: 컨트롤 플레인이 존 셋에 나뉘어 있어요.
-      - en: "`db-0` runs, and `web` is being updated."
-        ko: "`db-0`이 돌고, `web`은 업데이트 중이에요."
+      - en: "`db-0` runs. `web` wants six pods, and is being updated to `web:2`."
+        ko: "`db-0`이 돌고, 파드 여섯인 `web`은 `web:2`로 바뀌는 중이에요."
         when: 19900ms
     noteRef: C3
   - stop: { moment: cut, plus: 10ms }
@@ -177,8 +177,8 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: The other API servers have only old news of zone a.
-        ko: 다른 API 서버들은 존 a의 옛 소식만 알아요.
+      - en: Each pod now shows what the API server believes: of zone a, old news.
+        ko: 파드마다 API 서버가 믿는 상태를 적었어요. 존 a의 것은 옛 소식이에요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
@@ -198,8 +198,8 @@ lesson:
       - en: Zone a turns `NotReady`.
         ko: 존 a가 `NotReady`가 돼요.
         when: { moment: noticed, plus: 1s }
-      - en: Its pods are evicted, here after only {patience} s. `web` fills up.
-        ko: 이번에는 {patience}초 만에 축출하고 `web`을 다시 채워요.
+      - en: Its pods are evicted, here after only {patience} s. `web` replaces them.
+        ko: 이번에는 {patience}초 만에 축출하고 `web`은 새로 띄워요.
         when: 144s
     noteRef: S6
     ask:
@@ -257,34 +257,34 @@ closing:
   takeaway: *takeaway
   note: E2
   card:
-    en: Only a cut forces the choice, and each part makes its own. In zone a etcd refused; the kubelets went on with old news.
+    en: Nobody chooses once and for all: only a cut forces it, part by part. In zone a etcd refused; the kubelets went on with old news.
     ko: 선택은 끊겼을 때만 필요하고, 부분마다 달라요. 존 a에서 etcd는 거절했고 kubelet은 옛 소식대로 계속했어요.
   challenge:
-    en: "Your own Tuesday: choose another cut, and forecast it first."
-    ko: 나만의 화요일이에요. 대신 무엇을 끊을지 고르고, 먼저 예측해 보세요.
+    en: "Your own Tuesday: cut something else. Will the update get done?"
+    ko: 나만의 화요일이에요. 다른 곳을 끊어 보세요. 업데이트는 끝날까요?
   # Each takes the place of the lesson's own cut, in the same instant.
   deeds:
-    - label: { en: Cut zone c, ko: 존 c 끊기 }
+    - label: { en: Cut the scheduler’s zone c, ko: 스케줄러가 있는 존 c 끊기 }
       at: 20s
       after: 124s
       rests: true
       actions: [{ do: cutZones, zones: [c] }]
       because:
-        en: No leader was lost, but the only scheduler stands in zone c. New pods are made, and none gets a node.
-        ko: 리더는 그대로지만 하나뿐인 스케줄러가 존 c에 있어요. 새 파드는 만들어져도 노드를 받지 못해요.
-    - label: { en: Cut a and b, ko: 존 a와 b 끊기 }
+        en: No. Both leaders stay, but the only scheduler stands in zone c. New pods are made, and none gets a node.
+        ko: 아니요. 리더는 그대로지만 하나뿐인 스케줄러가 존 c에 있어요. 새 파드는 만들어져도 노드를 받지 못해요.
+    - label: { en: Cut all zones apart, ko: 세 존 모두 떼어 놓기 }
       at: 20s
       after: 124s
       rests: true
       actions: [{ do: cutZones, zones: [a, b] }]
       because:
-        en: No zone has a majority of etcd. Nothing is stored, so nothing is evicted either, and every pod runs on.
-        ko: 어느 존에도 etcd 과반수가 없어요. 아무것도 저장되지 않으니 축출도 없고, 파드는 모두 계속 돌아요.
+        en: No. None of the zones has a majority of etcd. Nothing is stored, so nothing is evicted either, and every pod runs on.
+        ko: 아니요. 어느 존에도 etcd 과반수가 없어요. 아무것도 저장되지 않으니 축출도 없고, 파드는 모두 계속 돌아요.
     - label: { en: Cut only etcd’s leader, ko: etcd 리더만 끊기 }
       at: 20s
       after: 60s
       rests: true
       actions: [{ do: heal }, { do: isolate, target: e1 }]
       because:
-        en: The other two elect a leader, and zone a’s API server turns to them. The update is finished, with no pod too many.
-        ko: 남은 둘이 리더를 뽑고 존 a의 API 서버도 그쪽에 물어요. 업데이트는 끝나고 남아도는 파드도 없어요.
+        en: Yes. The other two elect a leader, and zone a’s API server turns to them. The update is finished, with no pod too many.
+        ko: 네. 남은 둘이 리더를 뽑고 존 a의 API 서버도 그쪽에 물어요. 업데이트는 끝나고 남아도는 파드도 없어요.

@@ -4,8 +4,8 @@ metadata:
   name: cloud
   title: { en: The cloud side, ko: 클라우드 쪽의 일 }
   summary: &takeaway
-    en: The cloud-controller-manager keeps nodes and cloud in step. A machine unknown there loses its node.
-    ko: cloud-controller-manager는 노드를 클라우드와 맞춰요. 그쪽에 없는 머신의 노드는 지워져요.
+    en: The cloud-controller-manager keeps nodes and cloud in step. A node that is neither ready nor known there is deleted.
+    ko: cloud-controller-manager는 노드를 클라우드와 맞춰요. 준비되지 않았고 그쪽에도 없는 노드는 지워져요.
   question:
     en: What if the cloud forgets a machine?
     ko: 클라우드가 머신을 모른다고 하면요?
@@ -165,7 +165,7 @@ lesson:
   - stop: { moment: denied }
     fly: [*ask, { type: CloudReply, label: "InstanceExists node-3: false" }]
     clauses:
-      - en: The cluster’s account loses a right.
+      - en: The cluster may no longer see machines.
         ko: 클러스터의 계정이 머신을 볼 권한을 잃어요.
         when: { moment: hidden }
       - en: Now the answer is “no such machine”.
@@ -192,15 +192,15 @@ lesson:
       - en: The answer is believed, and the node is deleted at once.
         ko: 그 답을 믿고 노드를 바로 지워요.
         when: { moment: denied, plus: 500ms }
-      - en: Its machine runs on.
-        ko: 머신은 계속 돌고 있어요.
+      - en: Nobody asks about the two that are ready.
+        ko: 준비된 두 노드는 아무도 묻지 않아요.
         when: 44s
     noteRef: L1
   - stop: { moment: back }
     show: [machines, call]
     through: [45500ms]
     clauses:
-      - en: With the right granted and the machine restarted, node-3 joins again.
+      - en: With the permission back and the machine restarted, node-3 joins again.
         ko: 권한을 주고 머신을 다시 켜면 node-3이 새로 들어와요.
         when: 52s
       - en: This time it stays.
@@ -211,19 +211,19 @@ closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: Controller-manager and kubelet did that, not the cloud-controller-manager. Today a CSI driver does.
-    ko: cloud-controller-manager의 일이 아니에요. 예전에는 controller-manager와 kubelet이, 지금은 CSI 드라이버가 해요.
+    en: There is no such controller here. Once controller-manager and kubelet did this; today a CSI driver does.
+    ko: 여기에 그런 컨트롤러는 없어요. 예전에는 controller-manager와 kubelet이, 지금은 CSI 드라이버가 해요.
   challenge:
-    en: Delete the machine of a ready node. Who notices, and when?
-    ko: 준비된 노드의 머신을 지워 보세요. 누가 언제 알아챌까요?
+    en: Delete the machine of a ready node. When does the node go?
+    ko: 준비된 노드의 머신을 지워 보세요. 노드는 언제 사라질까요?
   deeds:
     - label: { en: Delete node-2’s machine, ko: node-2의 머신 지우기 }
       at: 60s
       after: 60s
       rests: true
       because:
-        en: Nobody asks about a ready node. Only when it has been silent for the grace period is the provider asked, and the node deleted.
-        ko: 준비된 노드는 묻지 않아요. 유예 시간 내내 조용해야 업체에 묻고, 그제야 노드를 지워요.
+        en: Its route fails at once, but that deletes nothing. Only after the grace period is the node not ready, asked about, and deleted.
+        ko: 경로는 곧 실패하지만 그것으로 지우지는 않아요. 유예 시간이 지나 준비되지 않은 노드가 돼야 업체에 묻고 지워요.
       actions: [{ do: machine, target: node-2, to: delete }]
     - label: { en: Go back and answer with an error, ko: 되돌아가서 오류로 답하기 }
       at: 39s

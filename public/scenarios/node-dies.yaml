@@ -200,7 +200,7 @@ closing:
   facts: { grace: *grace, patience: *patience }
   note: C1
   card:
-    en: "It watches leases, the signs of life: {grace} seconds to notice. Then pods have {patience} of patience."
+    en: "It watches leases, the signs of life: {grace} seconds to notice. Pods then wait {patience} seconds more."
     ko: 생존 신호인 리스를 지켜봐요. 알아채는 데 {grace}초, 파드가 기다리는 데 {patience}초예요.
   challenge:
     en: Switch off every node at once. Is anything evicted?

@@ -140,7 +140,7 @@ lesson:
     answers: true
     show: [account, apis]
     clauses:
-      - en: Several APIs keep objects. Its controller asks each what is left.
+      - en: Several APIs keep objects. A controller asks each what is left.
         ko: 오브젝트는 여러 API가 나눠 맡아요. 컨트롤러가 모두에게 남은 것을 물어요.
       - en: "`metrics.k8s.io` does not answer."
         ko: "`metrics.k8s.io`가 답하지 않아요."
@@ -181,8 +181,8 @@ closing:
     en: "You have met three: ServiceAccount, Endpoint (today EndpointSlice) and Namespace."
     ko: "그중 셋을 만났어요: ServiceAccount, Endpoint(지금은 EndpointSlice), Namespace."
   challenge:
-    en: Put a ConfigMap with a finalizer into `team` first. Does `team` go?
-    ko: 파이널라이저가 달린 ConfigMap을 `team`에 먼저 넣어 보세요. `team`은 사라질까요?
+    en: Put some settings, a ConfigMap, with a finalizer into `team` first. Does `team` go?
+    ko: 파이널라이저가 달린 설정(ConfigMap)을 `team`에 먼저 넣어 보세요. `team`은 사라질까요?
   because:
     en: No. The dead API is removed here, but the finalizer holds the ConfigMap. “1 left”, so team stays.
     ko: 아니요. 죽은 API는 치웠지만 파이널라이저가 ConfigMap을 붙잡아요. “1개 남음”이라 team은 남아요.

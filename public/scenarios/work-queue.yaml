@@ -80,8 +80,8 @@ lesson:
     clauses:
       - en: "A controller’s worker is busy with the ReplicaSet `blog`."
         ko: "컨트롤러의 워커가 레플리카셋 `blog`를 보고 있어요."
-      - en: "`web` changes too. Only its key, the name, enters the work queue."
-        ko: "`web`도 바뀌어요. 작업 큐에는 키, 곧 이름만 들어가요."
+      - en: "Meanwhile `web` changes. Only its key, the name, enters the work queue."
+        ko: "그사이 `web`도 바뀌어요. 작업 큐에는 키, 곧 이름만 들어가요."
         when: 16600ms
     noteRef: C6
   - stop: 17150ms
@@ -183,8 +183,8 @@ closing:
     en: Delete two of the nine pods while the worker is busy.
     ko: 워커가 바쁠 때 파드 아홉 중 둘을 지워 보세요.
   because:
-    en: Two deletions, one look, two new pods.
-    ko: 둘을 지웠는데 한 번만 보고 둘을 새로 만들었어요.
+    en: One look made up for both: “+2 pods”. What waits now is only the news of the controller’s own work.
+    ko: 한 번 보고 둘을 다 채웠어요. 지금 기다리는 것은 컨트롤러가 한 일의 소식일 뿐이에요.
   deeds:
     - label: { en: Delete two pods, ko: 파드 둘 지우기 }
       at: 40100ms

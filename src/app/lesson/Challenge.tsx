@@ -34,6 +34,8 @@ export default function Challenge() {
     rests,
   }: NonNullable<typeof deeds>[number]): Promise<void> {
     if (at !== null) {
+      // What another button did in the same instant would else be done as well.
+      if ((ownDeeds(store.getState())[0]?.at ?? -1) >= at) await session.leaveOwnRun();
       session.step({ at });
       await session.settled();
     }

@@ -62,7 +62,9 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
           </blockquote>
         )}
         <h2 className="holds">{isCorrected ? words.inFact : words.adds}</h2>
-        <p>{card[lang]}</p>
+        <p>
+          <Words segments={renderNarration(card[lang], facts, lang)} lang={lang} />
+        </p>
       </section>
       <section>
         <h2>{words.tryIt}</h2>

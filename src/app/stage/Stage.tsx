@@ -78,6 +78,8 @@ export function Stage({ layout }: { layout: Layout }) {
   const isBeside = givesWay && isOpen && !hasColumn && !isSplit && !isMaximized;
   // On a wall the inspector lies where the deeds stood, so it takes them in.
   const holdsTools = layout === 'projector' && isOpen && !isLab && !isMaximized;
+  // A task is about its picture: one lane of time, as on a wall, leaves that the room.
+  const strip = isChallenged && layout !== 'article' ? 'projector' : layout;
   return (
     <InTurn value="page">
       <div
@@ -121,7 +123,7 @@ export function Stage({ layout }: { layout: Layout }) {
         {layout === 'projector' && <Caption />}
         <Chain />
         {layout !== 'article' && <Branches />}
-        {isSeen ? <TimelineStrip layout={layout} /> : <TimelineRoom layout={layout} />}
+        {isSeen ? <TimelineStrip layout={strip} /> : <TimelineRoom layout={strip} />}
       </div>
     </InTurn>
   );

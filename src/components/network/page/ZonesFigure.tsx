@@ -368,7 +368,11 @@ function podMarks(
       is: { entity: pod.id, label: `${name} ${isHidden ? say.doubt : runs ? say.runs : say.idle}` },
       words: centred(
         body,
-        isHidden ? [`${title} ?`, `${title.split(':')[0]}?`, '?'] : [title, title.slice(-5)],
+        isHidden
+          ? [`${title} ?`, `${title.split(':')[0]}?`, '?']
+          : runs
+            ? [title, title.slice(-5)]
+            : say.notRunning,
         at.sizes.slice(1),
       ),
     },
