@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { vigilAt } from '../../src/components/controllers/vigil';
+import { vigilAt } from '../../src/components/controllers/views/vigil';
 import { stripLayout } from '../../src/components/kubelet/page/heartbeatsLayout';
 import { texts } from '../../src/components/kubelet/page/heartbeatsTexts';
 import { heartbeats } from '../../src/components/kubelet/page/panels';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { STRATEGIC } from '../../src/components/controllers/sim/owning';
+import { STRATEGIC } from '../../src/components/controllers/sim/machinery/owning';
 import { isReady } from '../../src/components/controllers/sim/pods';
 import type { SimEvent } from '../../src/kernel/types';
 import type { ApiRequest, ApiResponse } from '../../src/kube/api';

@@ -2,7 +2,7 @@ import type { Release } from '../../kube/release';
 import { list, truth, type ValuesOf, valuesOf } from '../apiserver/flags';
 import { networkOf } from '../apiserver/kinds/addressRules';
 import { flagsOf, int32, type ManagerFlags, period } from '../controllers/managerFlags';
-import { aggregated } from '../controllers/sim/owning';
+import { aggregated } from '../controllers/sim/machinery/owning';
 import { CLOUD_FLAGS, type OWN_FLAGS } from './schema';
 import type { CloudSpec } from './types';
 

@@ -7,10 +7,10 @@ import { sinceStart } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Service } from '../../kube/types';
 import { isTrue } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
-import { idOf, plainly } from '../controllers/ownerChain';
-import { balancerOf, every } from '../controllers/serviceViews';
 import type { ControllersState } from '../controllers/types';
-import { type Run, runAt } from '../controllers/workloads';
+import { idOf, plainly } from '../controllers/views/ownerChain';
+import { balancerOf, every } from '../controllers/views/serviceViews';
+import { type Run, runAt } from '../controllers/views/workloads';
 import { runIndex } from '../noted';
 import {
   type CloudCall,

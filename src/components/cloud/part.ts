@@ -1,6 +1,6 @@
 import type { Component } from '../../kernel/types';
 import type { ClusterWorld, SimPart } from '../contract';
-import { managerOf, newManager, viewControllers } from '../controllers/sim/managing';
+import { managerOf, newManager, viewControllers } from '../controllers/sim/machinery/managing';
 import { asStaticPod } from '../controllers/sim/staticPod';
 import type { ControllersState } from '../controllers/types';
 import { addressesOf } from '../kubelet/part';

@@ -2,14 +2,14 @@ import type { Micros } from '../../kernel/types';
 import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
 import { disksAt } from '../storage/diskScenery';
-import { workloadCourse } from './course';
-import { jobsAt } from './jobScenery';
-import { lanesAt, managersAt, queueAt } from './laneViews';
-import { type Chain, chainOf, makesPods } from './ownerChain';
-import { namespaceAt, servicesAt } from './serviceViews';
-import { controllerOf } from './sim/caches';
-import { vigilAt } from './vigil';
-import { runAt, whyShort, workloadTurns } from './workloads';
+import { controllerOf } from './sim/machinery/caches';
+import { workloadCourse } from './views/course';
+import { jobsAt } from './views/jobScenery';
+import { lanesAt, managersAt, queueAt } from './views/laneViews';
+import { type Chain, chainOf, makesPods } from './views/ownerChain';
+import { namespaceAt, servicesAt } from './views/serviceViews';
+import { vigilAt } from './views/vigil';
+import { runAt, whyShort, workloadTurns } from './views/workloads';
 
 /** The chain of the first owner that has none above it, and what only a run knows of it. */
 export interface OwnersView extends Chain {

@@ -1,8 +1,8 @@
 import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
 import { certificate, type KubeSpec } from '../spec';
+import { newManager, viewControllers } from './sim/machinery/managing';
 import { controllersIn, controllersProcess } from './sim/manager';
-import { newManager, viewControllers } from './sim/managing';
 import { asStaticPod } from './sim/staticPod';
 import type { ControllersState } from './types';
 

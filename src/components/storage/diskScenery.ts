@@ -18,10 +18,10 @@ import {
 import { sinceStart } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../../kube/types';
 import type { Moment } from '../contract';
-import { idOf, ordinalsOf, plainly } from '../controllers/ownerChain';
-import { gistOf } from '../controllers/shortfall';
 import { hasEnded, isReady } from '../controllers/sim/pods';
-import { isLeftOut, type Run, runAt } from '../controllers/workloads';
+import { idOf, ordinalsOf, plainly } from '../controllers/views/ownerChain';
+import { gistOf } from '../controllers/views/shortfall';
+import { isLeftOut, type Run, runAt } from '../controllers/views/workloads';
 import type { Manifest } from '../kubectl/types';
 
 /** What the figure `disks` draws and the cards of its things begin with, as it stands in etcd. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { cloudFlagsOf } from '../../../src/components/cloud/cloudFlags';
 import { provider } from '../../../src/components/cloud/sim/provider';
 import { type CloudCall, PROVIDER, type ProviderState } from '../../../src/components/cloud/types';
-import { STRATEGIC } from '../../../src/components/controllers/sim/owning';
+import { STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
 import { type Action, happenings, offersOf } from '../../../src/components/list';
 import { observe, viewEvent } from '../../../src/components/observe';
 import type { SimEvent } from '../../../src/kernel/types';

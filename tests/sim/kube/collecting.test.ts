@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { RESOURCES } from '../../../src/components/controllers/sim/caches';
-import { referenceOf, STRATEGIC } from '../../../src/components/controllers/sim/owning';
+import { RESOURCES } from '../../../src/components/controllers/sim/machinery/caches';
+import { referenceOf, STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import type { KubeEvent, KubeObject } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';

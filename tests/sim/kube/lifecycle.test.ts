@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { controllersSeen } from '../../../src/components/controllers/observe';
-import { STRATEGIC } from '../../../src/components/controllers/sim/owning';
+import { STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
 import { isActive, isReady } from '../../../src/components/controllers/sim/pods';
 import type { SimEvent } from '../../../src/kernel/types';
 import type { Node, Pod } from '../../../src/kube/types';

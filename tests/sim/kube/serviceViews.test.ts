@@ -6,7 +6,7 @@ import {
   layoutService,
 } from '../../../src/components/controllers/page/services/serviceLayout';
 import { texts } from '../../../src/components/controllers/page/services/serviceTexts';
-import { namespaceAt, servicesAt } from '../../../src/components/controllers/serviceViews';
+import { namespaceAt, servicesAt } from '../../../src/components/controllers/views/serviceViews';
 import { membersIn, newestStore } from '../../../src/components/etcd/members';
 import { Runs } from '../../../src/player/runs';
 import { parseScenario } from '../../../src/scenario/yaml';

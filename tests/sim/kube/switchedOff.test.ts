@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { lanesAt } from '../../../src/components/controllers/laneViews';
-import { namespaceAt, servicesAt } from '../../../src/components/controllers/serviceViews';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
-import { whyShort } from '../../../src/components/controllers/workloads';
+import { lanesAt } from '../../../src/components/controllers/views/laneViews';
+import { namespaceAt, servicesAt } from '../../../src/components/controllers/views/serviceViews';
+import { whyShort } from '../../../src/components/controllers/views/workloads';
 import { disksAt } from '../../../src/components/storage/diskScenery';
 import { lookUp } from '../../../src/scenario/outcome';
 import { readDocument } from '../../../src/scenario/read';

@@ -2,8 +2,8 @@ import { isSameJson } from '../../../kernel/json';
 import { keyOf } from '../../../kube/api';
 import type { Labels, Node } from '../../../kube/types';
 import { isTrue } from '../../apiserver/objects';
-import { allKnown, known } from '../../controllers/sim/caches';
-import { getting, patching, updating } from '../../controllers/sim/owning';
+import { allKnown, known } from '../../controllers/sim/machinery/caches';
+import { getting, patching, updating } from '../../controllers/sim/machinery/owning';
 import {
   ask,
   controller,
@@ -11,7 +11,7 @@ import {
   ROUND,
   type Sync,
   type SyncContext,
-} from '../../controllers/sim/syncing';
+} from '../../controllers/sim/machinery/syncing';
 import { flag } from '../cloudFlags';
 import { type Machine, UNINITIALIZED, ZONAL } from '../types';
 import { askCloud } from './provider';

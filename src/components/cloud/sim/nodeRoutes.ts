@@ -1,8 +1,8 @@
 import { timestamp } from '../../../kube/time';
 import type { Node } from '../../../kube/types';
 import { networkOf } from '../../apiserver/kinds/addressRules';
-import { allKnown } from '../../controllers/sim/caches';
-import { patching } from '../../controllers/sim/owning';
+import { allKnown } from '../../controllers/sim/machinery/caches';
+import { patching } from '../../controllers/sim/machinery/owning';
 import {
   ask,
   controller,
@@ -11,7 +11,7 @@ import {
   type Sync,
   type SyncContext,
   together,
-} from '../../controllers/sim/syncing';
+} from '../../controllers/sim/machinery/syncing';
 import { flag } from '../cloudFlags';
 import type { Route } from '../types';
 import { askCloud } from './provider';

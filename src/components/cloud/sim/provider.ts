@@ -1,6 +1,6 @@
 import type { Body, Component, EntityId, EventId } from '../../../kernel/types';
 import { note, type Turn, wake } from '../../../kube/daemon';
-import { askParty, type Sync } from '../../controllers/sim/syncing';
+import { askParty, type Sync } from '../../controllers/sim/machinery/syncing';
 import type { Reply } from '../../controllers/types';
 import {
   type CallName,

@@ -3,9 +3,15 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import { keyOf } from '../../../kube/api';
 import type { Node, Service } from '../../../kube/types';
 import { truth } from '../../apiserver/flags';
-import { allKnown, known } from '../../controllers/sim/caches';
-import { patching } from '../../controllers/sim/owning';
-import { ask, controller, fail, type Sync, type SyncContext } from '../../controllers/sim/syncing';
+import { allKnown, known } from '../../controllers/sim/machinery/caches';
+import { patching } from '../../controllers/sim/machinery/owning';
+import {
+  ask,
+  controller,
+  fail,
+  type Sync,
+  type SyncContext,
+} from '../../controllers/sim/machinery/syncing';
 import type { Reply } from '../../controllers/types';
 import { flag } from '../cloudFlags';
 import { askCloud } from './provider';

@@ -8,7 +8,7 @@ import {
   WIDE,
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../panel';
-import type { JobsView, Start, Timetable, Work } from '../jobScenery';
+import type { JobsView, Start, Timetable, Work } from '../views/jobScenery';
 
 export const sheets: Sheets = {
   name: 'jobs',

@@ -10,7 +10,7 @@ import {
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../panel';
 import type { OwnersView } from '../inquiries';
-import type { Owner } from '../ownerChain';
+import type { Owner } from '../views/ownerChain';
 
 export const sheets: Sheets = {
   name: 'owners',

@@ -3,7 +3,7 @@ import { fitted, type Mark, widthOf, word } from '../../../ui/marks';
 import { printTime } from '../../../ui/narration';
 import type { Size } from '../../panel';
 import type { Mean } from '../autoscaling';
-import type { Edition, Group, Level, Row, Scaling, WorkloadCourse } from '../course';
+import type { Edition, Group, Level, Row, Scaling, WorkloadCourse } from '../views/course';
 import { type CourseTexts, isScheduled } from './courseTexts';
 
 /** A workload over time: how many pods between which bounds, and on the same axis the life of each. CSS pixels. */

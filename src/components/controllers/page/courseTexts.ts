@@ -1,7 +1,7 @@
 import { sayer } from '../../../ui/i18n';
 import { printTime } from '../../../ui/narration';
-import type { WorkloadCourse } from '../course';
-import type { WhyShort } from '../workloads';
+import type { WorkloadCourse } from '../views/course';
+import type { WhyShort } from '../views/workloads';
 import { texts as figure } from './workloadTexts';
 
 /** Words of "Why 0/3?" and of the workload view. A rule and a cause are two halves of one sentence. */

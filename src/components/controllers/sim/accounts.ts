@@ -4,9 +4,9 @@ import type { Change } from '../../../kube/client/informer';
 import { selects } from '../../../kube/labelSelectors';
 import type { PolicyRule } from '../../../kube/rbac';
 import type { Namespace } from '../../../kube/types';
-import { allKnown, known, RESOURCES } from './caches';
-import { updating } from './owning';
-import { ask, controller, type Desk, isTerminating, must } from './syncing';
+import { allKnown, known, RESOURCES } from './machinery/caches';
+import { updating } from './machinery/owning';
+import { ask, controller, type Desk, isTerminating, must } from './machinery/syncing';
 
 /** What a pod needs to talk to the API server, and the roles that people are usually given. */
 

@@ -1,10 +1,10 @@
 import { isSameJson } from '../../../kernel/json';
 import { pathOf } from '../../../kube/api';
 import type { ControllerRevision, DaemonSet, KubeObject } from '../../../kube/types';
-import { type Cache, controlledBy, orphansIn, RESOURCES } from './caches';
 import { templateHash } from './deployment/revisions';
-import { claim, getting, referenceOf, updating } from './owning';
-import { ask, must, type Sync, type SyncContext } from './syncing';
+import { type Cache, controlledBy, orphansIn, RESOURCES } from './machinery/caches';
+import { claim, getting, referenceOf, updating } from './machinery/owning';
+import { ask, must, type Sync, type SyncContext } from './machinery/syncing';
 
 /**
  * Who has no ReplicaSets keeps each version of its template as a ControllerRevision: a patch with which

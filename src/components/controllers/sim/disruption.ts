@@ -10,11 +10,11 @@ import type {
   OwnerReference,
   Pod,
 } from '../../../kube/types';
-import { controllerOf, known, knownIn, resolved } from './caches';
 import { partOf } from './deployment/rollout';
-import { servedAs, updating } from './owning';
+import { controllerOf, known, knownIn, resolved } from './machinery/caches';
+import { servedAs, updating } from './machinery/owning';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
 import { isReady } from './pods';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
 /** Counts for each budget how many of its pods may be taken away (pkg/controller/disruption). */
 export const disruptionController = controller<null>({

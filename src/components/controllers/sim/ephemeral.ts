@@ -2,9 +2,9 @@ import { keyOf, pathOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { type ClaimUse, claimsOf, isMadeFor, notMadeFor } from '../../../kube/storage';
 import type { Pod } from '../../../kube/types';
-import { known, knownIn, RESOURCES } from './caches';
-import { referenceOf } from './owning';
-import { ask, controller, fail, type Sync, type SyncContext } from './syncing';
+import { known, knownIn, RESOURCES } from './machinery/caches';
+import { referenceOf } from './machinery/owning';
+import { ask, controller, fail, type Sync, type SyncContext } from './machinery/syncing';
 
 /** Makes the claims that a pod describes in its own manifest; they go with it (pkg/controller/volume/ephemeral). */
 export const ephemeralVolumeController = controller<null>({

@@ -5,9 +5,17 @@ import { type Change, follow, unfollow } from '../../../kube/client/informer';
 import type { Turn } from '../../../kube/daemon';
 import type { KubeObject, OwnerReference } from '../../../kube/types';
 import type { ControllersState } from '../types';
-import { allKnown, type Cache, known, RESOURCES } from './caches';
-import { STRATEGIC, servedAs } from './owning';
-import { ask, controller, type Desk, fail, must, type Sync, type SyncContext } from './syncing';
+import { allKnown, type Cache, known, RESOURCES } from './machinery/caches';
+import { STRATEGIC, servedAs } from './machinery/owning';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  must,
+  type Sync,
+  type SyncContext,
+} from './machinery/syncing';
 
 /**
  * Deletes what has lost its owners (pkg/controller/garbagecollector). How far the owner itself has to wait for that, its

@@ -4,10 +4,18 @@ import type { Change } from '../../../kube/client/informer';
 import { isSince } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../../kube/types';
-import { known } from './caches';
-import { aggregated, getting, updating } from './owning';
+import { known } from './machinery/caches';
+import { aggregated, getting, updating } from './machinery/owning';
+import {
+  ask,
+  controller,
+  fail,
+  must,
+  type Sync,
+  type SyncContext,
+  together,
+} from './machinery/syncing';
 import { hasEnded } from './pods';
-import { ask, controller, fail, must, type Sync, type SyncContext, together } from './syncing';
 
 const SECOND = 1_000_000;
 

@@ -5,9 +5,8 @@ import type { Change } from '../../../kube/client/informer';
 import { isSince } from '../../../kube/release';
 import { sinceStart, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../../kube/types';
-import { allKnown, known } from './caches';
-import { getting, patching, updating } from './owning';
-import { isReady, podsOn } from './pods';
+import { allKnown, known } from './machinery/caches';
+import { getting, patching, updating } from './machinery/owning';
 import {
   ask,
   controller,
@@ -18,7 +17,8 @@ import {
   type Sync,
   type SyncContext,
   together,
-} from './syncing';
+} from './machinery/syncing';
+import { isReady, podsOn } from './pods';
 
 const SECOND = 1_000_000;
 

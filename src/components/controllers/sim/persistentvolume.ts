@@ -25,9 +25,8 @@ import {
   withClaim,
 } from '../../../kube/storage';
 import type { KubeObject } from '../../../kube/types';
-import { allKnown, known, knownIn, RESOURCES } from './caches';
-import { getting, updating } from './owning';
-import { hasEnded } from './pods';
+import { allKnown, known, knownIn, RESOURCES } from './machinery/caches';
+import { getting, updating } from './machinery/owning';
 import {
   ask,
   type Controller,
@@ -36,7 +35,8 @@ import {
   must,
   type Sync,
   type SyncContext,
-} from './syncing';
+} from './machinery/syncing';
+import { hasEnded } from './pods';
 
 /**
  * Binds claims and volumes to each other in four writes, after any of which it can go on from what is stored

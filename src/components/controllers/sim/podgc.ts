@@ -4,9 +4,8 @@ import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { parseTime } from '../../../kube/time';
 import type { Node, Pod, PodStatus } from '../../../kube/types';
-import { allKnown, known } from './caches';
-import { getting } from './owning';
-import { dismiss, disruption, hasEnded, isReady } from './pods';
+import { allKnown, known } from './machinery/caches';
+import { getting } from './machinery/owning';
 import {
   ask,
   controller,
@@ -15,7 +14,8 @@ import {
   type Sync,
   type SyncContext,
   together,
-} from './syncing';
+} from './machinery/syncing';
+import { dismiss, disruption, hasEnded, isReady } from './pods';
 
 /** gc_controller.go, gcCheckPeriod and quarantineTime. In microseconds. */
 const PERIOD = 20_000_000;

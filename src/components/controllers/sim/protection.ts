@@ -9,9 +9,9 @@ import {
   withProtection,
 } from '../../../kube/storage';
 import type { KubeList, Pod } from '../../../kube/types';
-import { type Cache, known, knownIn, RESOURCES } from './caches';
-import { updating } from './owning';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
+import { type Cache, known, knownIn, RESOURCES } from './machinery/caches';
+import { updating } from './machinery/owning';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
 
 /** A deleted claim stays as long as a pod on a node names it, even one that has ended (volume/pvcprotection). */
 export const claimProtection = controller<null>({

@@ -21,8 +21,19 @@ import {
   orphansIn,
   RESOURCES,
   resolved,
-} from './caches';
-import { claim, updating } from './owning';
+} from './machinery/caches';
+import { claim, updating } from './machinery/owning';
+import {
+  ask,
+  type Controller,
+  controller,
+  type Desk,
+  fail,
+  must,
+  type Sync,
+  type SyncContext,
+  together,
+} from './machinery/syncing';
 import {
   createPod,
   deletePod,
@@ -40,17 +51,6 @@ import {
   slowStart,
   untilAvailable,
 } from './pods';
-import {
-  ask,
-  type Controller,
-  controller,
-  type Desk,
-  fail,
-  must,
-  type Sync,
-  type SyncContext,
-  together,
-} from './syncing';
 
 /** Keeps as many pods as a ReplicaSet wants (pkg/controller/replicaset). */
 export const replicaSetController = controller<Expectations>({

@@ -12,10 +12,10 @@ import {
 } from '../../../kube/quotas';
 import { timestamp } from '../../../kube/time';
 import type { KubeList, KubeObject, Pod, Service } from '../../../kube/types';
-import { type Cache, known, knownIn } from './caches';
+import { type Cache, known, knownIn } from './machinery/caches';
+import { updating } from './machinery/owning';
+import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
 import { discover } from './namespace';
-import { updating } from './owning';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './syncing';
 
 /**
  * Puts a quota into force by writing its status, and counts anew when something has gone. What comes is charged by

@@ -5,10 +5,10 @@ import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import type { Node, Pod, Taint, Toleration } from '../../../kube/types';
 import { isFor } from '../../scheduler/sim/taints';
-import { known } from './caches';
-import { getting } from './owning';
+import { known } from './machinery/caches';
+import { getting } from './machinery/owning';
+import { ask, controller, type Desk, type Sync, type SyncContext } from './machinery/syncing';
 import { dismiss, disruption, podsOn } from './pods';
-import { ask, controller, type Desk, type Sync, type SyncContext } from './syncing';
 
 /** Deletes pods that do not tolerate a NoExecute taint of their node, or not any longer (pkg/controller/tainteviction). */
 export const taintEvictionController = controller<Plans>({

@@ -3,9 +3,9 @@ import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import { type BatchJob, endOf } from '../../../kube/jobs';
 import { sinceStart } from '../../../kube/time';
-import { known } from './caches';
-import { getting } from './owning';
-import { ask, controller, type Desk, must, type SyncContext } from './syncing';
+import { known } from './machinery/caches';
+import { getting } from './machinery/owning';
+import { ask, controller, type Desk, must, type SyncContext } from './machinery/syncing';
 
 /** Deletes a Job, pods first, `ttlSecondsAfterFinished` after its end (pkg/controller/ttlafterfinished). */
 export const ttlAfterFinishedController = controller<null>({

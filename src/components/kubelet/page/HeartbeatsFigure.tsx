@@ -7,7 +7,7 @@ import { Drawing } from '../../../ui/Drawing';
 import { drawMarks } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { NARROW, SheetFigure, type Sheets, toldLayers, WIDE } from '../../../ui/Sheets';
-import type { VigilView } from '../../controllers/vigil';
+import type { VigilView } from '../../controllers/views/vigil';
 import type { Action } from '../../list';
 import type { FigureProps, PanelProps } from '../../panel';
 import { stripLayout } from './heartbeatsLayout';

@@ -1,5 +1,11 @@
 import { type Area, fitted, type Mark, printed, type Word, widthOf, word } from '../../../ui/marks';
-import type { NodeStrip, PodStrip, Stretch, VigilView, ZoneStrip } from '../../controllers/vigil';
+import type {
+  NodeStrip,
+  PodStrip,
+  Stretch,
+  VigilView,
+  ZoneStrip,
+} from '../../controllers/views/vigil';
 import type { Words } from './heartbeatsTexts';
 
 /** Rows on one time axis that is never folded: a wait six times as long is six times as wide. */

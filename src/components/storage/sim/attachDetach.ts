@@ -12,9 +12,8 @@ import {
   type VolumeAttachment,
 } from '../../../kube/storage';
 import type { Node, Pod } from '../../../kube/types';
-import { allKnown, known, knownIn } from '../../controllers/sim/caches';
-import { getting, STRATEGIC } from '../../controllers/sim/owning';
-import { hasEnded, isReady } from '../../controllers/sim/pods';
+import { allKnown, known, knownIn } from '../../controllers/sim/machinery/caches';
+import { getting, STRATEGIC } from '../../controllers/sim/machinery/owning';
 import {
   ask,
   controller,
@@ -22,7 +21,8 @@ import {
   must,
   type Sync,
   type SyncContext,
-} from '../../controllers/sim/syncing';
+} from '../../controllers/sim/machinery/syncing';
+import { hasEnded, isReady } from '../../controllers/sim/pods';
 import type { Place, Places } from '../types';
 import {
   ATTACHMENTS,

@@ -1,6 +1,6 @@
 import type { CSINode, VolumeAttachment } from '../../../kube/storage';
 import { timestamp } from '../../../kube/time';
-import { known } from '../../controllers/sim/caches';
+import { known } from '../../controllers/sim/machinery/caches';
 import {
   ask,
   controller,
@@ -8,7 +8,7 @@ import {
   must,
   type Sync,
   type SyncContext,
-} from '../../controllers/sim/syncing';
+} from '../../controllers/sim/machinery/syncing';
 import { PROVISIONERS } from '../types';
 import {
   amending,

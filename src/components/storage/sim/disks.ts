@@ -12,9 +12,9 @@ import {
 } from '../../../kube/storage';
 import type { KubeObject } from '../../../kube/types';
 import { askCloud } from '../../cloud/sim/provider';
-import { allKnown, known, RESOURCES } from '../../controllers/sim/caches';
-import { STRATEGIC, updating } from '../../controllers/sim/owning';
-import { ask, must, type Sync } from '../../controllers/sim/syncing';
+import { allKnown, known, RESOURCES } from '../../controllers/sim/machinery/caches';
+import { STRATEGIC, updating } from '../../controllers/sim/machinery/owning';
+import { ask, must, type Sync } from '../../controllers/sim/machinery/syncing';
 import type { Caches, Reply } from '../../controllers/types';
 
 /** What is the same whoever does it: where a volume is to lie, how it is written down, what the cloud is asked. */

@@ -10,9 +10,8 @@ import {
   type PersistentVolume as Volume,
 } from '../../../kube/storage';
 import { askCloud } from '../../cloud/sim/provider';
-import { known } from '../../controllers/sim/caches';
-import { getting } from '../../controllers/sim/owning';
-import type { VolumePlugin } from '../../controllers/sim/persistentvolume';
+import { known } from '../../controllers/sim/machinery/caches';
+import { getting } from '../../controllers/sim/machinery/owning';
 import {
   ask,
   type Controller,
@@ -21,7 +20,8 @@ import {
   must,
   type Sync,
   type SyncContext,
-} from '../../controllers/sim/syncing';
+} from '../../controllers/sim/machinery/syncing';
+import type { VolumePlugin } from '../../controllers/sim/persistentvolume';
 import { ZONE } from '../../kubelet/types';
 import { PROVISIONERS } from '../types';
 import {

@@ -1,7 +1,7 @@
 import type { Autoscalers } from '../../../../src/components/controllers/autoscaling';
 import { flagsOf } from '../../../../src/components/controllers/managerFlags';
+import type { SyncContext } from '../../../../src/components/controllers/sim/machinery/syncing';
 import { autoscalerController } from '../../../../src/components/controllers/sim/podautoscaler';
-import type { SyncContext } from '../../../../src/components/controllers/sim/syncing';
 import { SortedMap } from '../../../../src/kernel/sortedMap';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
 import { timestamp } from '../../../../src/kube/time';

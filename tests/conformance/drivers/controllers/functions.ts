@@ -33,6 +33,7 @@ import {
 } from '../../../../src/components/controllers/sim/deployment/rollout';
 import { isListed } from '../../../../src/components/controllers/sim/endpoints/backing';
 import { packed } from '../../../../src/components/controllers/sim/endpoints/slices';
+import { type Sync, together } from '../../../../src/components/controllers/sim/machinery/syncing';
 import { withTroubles } from '../../../../src/components/controllers/sim/namespace';
 import {
   evictionRate,
@@ -59,7 +60,6 @@ import {
   claimName,
   parentAndOrdinal,
 } from '../../../../src/components/controllers/sim/statefulset/identity';
-import { type Sync, together } from '../../../../src/components/controllers/sim/syncing';
 import {
   noExecuteTaints,
   shortest,

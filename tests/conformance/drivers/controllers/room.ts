@@ -1,8 +1,8 @@
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { Kind } from '../../../../src/components/apiserver/kinds/kind';
 import { PROVIDER } from '../../../../src/components/cloud/types';
-import { STRATEGIC } from '../../../../src/components/controllers/sim/owning';
-import { IDLE, ROUND } from '../../../../src/components/controllers/sim/syncing';
+import { STRATEGIC } from '../../../../src/components/controllers/sim/machinery/owning';
+import { IDLE, ROUND } from '../../../../src/components/controllers/sim/machinery/syncing';
 import type { ControllersState } from '../../../../src/components/controllers/types';
 import { membersIn } from '../../../../src/components/etcd/members';
 import type { Change } from '../../../../src/components/etcd/mvcc/types';

@@ -4,7 +4,7 @@ import { useAsked } from '../../../../ui/asking';
 import { printDuration } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../panel';
-import type { Copy, Key, Lane } from '../../laneViews';
+import type { Copy, Key, Lane } from '../../views/laneViews';
 import { countdown, shortKey, shortName, standing, texts, type Words } from './laneTexts';
 
 interface Desk {

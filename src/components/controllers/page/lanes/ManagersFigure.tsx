@@ -2,7 +2,7 @@ import { type Area, fitted, type Mark, printed, word } from '../../../../ui/mark
 import { printDuration } from '../../../../ui/narration';
 import { SheetFigure, type SheetInput, SheetPanel, type Sheets } from '../../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../panel';
-import type { ManagersView } from '../../laneViews';
+import type { ManagersView } from '../../views/laneViews';
 import { countdown, shortName, standing, texts, type Words } from './laneTexts';
 
 export const sheets: Sheets = {

@@ -1,5 +1,5 @@
 import { printDuration } from '../../../../ui/narration';
-import type { Copy, Key, Lag, LanesView } from '../../laneViews';
+import type { Copy, Key, Lag, LanesView } from '../../views/laneViews';
 
 /** The words of the lanes, and of the two figures that show a part of them. A pair is a name and its why. */
 type Named = readonly [name: string, why: string];

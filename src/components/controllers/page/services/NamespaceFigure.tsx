@@ -8,7 +8,7 @@ import {
   WIDE,
 } from '../../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../panel';
-import type { NamespaceView } from '../../serviceViews';
+import type { NamespaceView } from '../../views/serviceViews';
 import {
   area,
   type Hand,

@@ -1,5 +1,5 @@
 import { type Area, type Mark, widthOf, word, wrapped } from '../../../../ui/marks';
-import type { Backend, ServiceView } from '../../serviceViews';
+import type { Backend, ServiceView } from '../../views/serviceViews';
 import type { ServiceTexts } from './serviceTexts';
 
 /** Selector → pods → endpoints → load balancer, in any room. On narrow paper the two ends stand above and below. */

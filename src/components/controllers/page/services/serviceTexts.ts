@@ -1,4 +1,4 @@
-import type { NamespaceView, ServiceView } from '../../serviceViews';
+import type { NamespaceView, ServiceView } from '../../views/serviceViews';
 
 const en = {
   caption: 'From a Service’s selector to its endpoints',

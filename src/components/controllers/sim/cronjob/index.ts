@@ -4,8 +4,8 @@ import type { Change } from '../../../../kube/client/informer';
 import { type BatchJob, type CronJob, endOf } from '../../../../kube/jobs';
 import { isSince } from '../../../../kube/release';
 import type { ObjectReference } from '../../../../kube/types';
-import { controllerOf, known, knownIn, RESOURCES, resolved } from '../caches';
-import { getting, referenceOf, updating } from '../owning';
+import { controllerOf, known, knownIn, RESOURCES, resolved } from '../machinery/caches';
+import { getting, referenceOf, updating } from '../machinery/owning';
 import {
   ask,
   controller,
@@ -15,7 +15,7 @@ import {
   must,
   type Sync,
   type SyncContext,
-} from '../syncing';
+} from '../machinery/syncing';
 import { calendarOf, type Next, unmet, zoned, zoneOf } from './calendar';
 
 /** Starts a Job for the latest time of a schedule that has come, and for no earlier one (pkg/controller/cronjob). */

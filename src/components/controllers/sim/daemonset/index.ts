@@ -6,15 +6,6 @@ import type { Change } from '../../../../kube/client/informer';
 import { selects } from '../../../../kube/labelSelectors';
 import type { ControllerRevision, DaemonSet, KubeObject, Node, Pod } from '../../../../kube/types';
 import {
-  allKnown,
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
-  resolved,
-} from '../caches';
-import {
   beyondLimit,
   discard,
   hashOf,
@@ -24,7 +15,26 @@ import {
   rewrite,
   snapshot,
 } from '../controllerRevisions';
-import { aggregated, claim, getting, patching, updating } from '../owning';
+import {
+  allKnown,
+  controlledBy,
+  controllerOf,
+  known,
+  knownIn,
+  orphansIn,
+  resolved,
+} from '../machinery/caches';
+import { aggregated, claim, getting, patching, updating } from '../machinery/owning';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  must,
+  type Sync,
+  type SyncContext,
+  together,
+} from '../machinery/syncing';
 import {
   createPod,
   deletePod,
@@ -35,16 +45,6 @@ import {
   lower,
   slowStart,
 } from '../pods';
-import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  must,
-  type Sync,
-  type SyncContext,
-  together,
-} from '../syncing';
 import {
   fitOf,
   isStaying,

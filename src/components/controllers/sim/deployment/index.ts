@@ -13,8 +13,8 @@ import {
   orphansIn,
   RESOURCES,
   resolved,
-} from '../caches';
-import { claim, updating } from '../owning';
+} from '../machinery/caches';
+import { claim, updating } from '../machinery/owning';
 import {
   ask,
   controller,
@@ -24,7 +24,7 @@ import {
   must,
   type Sync,
   type SyncContext,
-} from '../syncing';
+} from '../machinery/syncing';
 import {
   conditionOf,
   hasDeadline,

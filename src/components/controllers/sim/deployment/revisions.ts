@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../../../kernel/json';
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../../kube/types';
-import { referenceOf } from '../owning';
+import { referenceOf } from '../machinery/owning';
 import { DESIRED, isOlder, MAX, maxSurge } from './rollout';
 
 /** Each version of a Deployment's template has a ReplicaSet of its own (deployment/util/deployment_util.go). */

@@ -6,9 +6,15 @@ import type { Change } from '../../../../kube/client/informer';
 import type { EndpointPort } from '../../../../kube/endpoints';
 import { selects } from '../../../../kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
-import { type Cache, known, knownIn, RESOURCES } from '../caches';
+import { type Cache, known, knownIn, RESOURCES } from '../machinery/caches';
+import {
+  type Controller,
+  controller,
+  type Desk,
+  type Sync,
+  type SyncContext,
+} from '../machinery/syncing';
 import { hasEnded, isReady } from '../pods';
-import { type Controller, controller, type Desk, type Sync, type SyncContext } from '../syncing';
 
 /** Which pods stand behind a Service: what both controllers of endpoints share (k8s.io/endpointslice/util). */
 

@@ -11,9 +11,8 @@ import {
   SERVICE_NAME,
 } from '../../../../kube/endpoints';
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
-import { controllerOf, known, knownIn } from '../caches';
-import { aggregated, getting, referenceOf, updating } from '../owning';
-import { isReady } from '../pods';
+import { controllerOf, known, knownIn } from '../machinery/caches';
+import { aggregated, getting, referenceOf, updating } from '../machinery/owning';
 import {
   ask,
   controller,
@@ -22,7 +21,8 @@ import {
   isTerminating,
   type Sync,
   type SyncContext,
-} from '../syncing';
+} from '../machinery/syncing';
+import { isReady } from '../pods';
 import {
   addressOf,
   creating,

@@ -4,10 +4,10 @@ import type { Change } from '../../../../kube/client/informer';
 import type { EndpointPort, Endpoints } from '../../../../kube/endpoints';
 import { isSince } from '../../../../kube/release';
 import type { Pod, Service } from '../../../../kube/types';
-import { known } from '../caches';
-import { getting, updating } from '../owning';
+import { known } from '../machinery/caches';
+import { getting, updating } from '../machinery/owning';
+import { ask, fail, isTerminating, must, type Sync, type SyncContext } from '../machinery/syncing';
 import { isReady } from '../pods';
-import { ask, fail, isTerminating, must, type Sync, type SyncContext } from '../syncing';
 import {
   addressOf,
   creating,

@@ -7,8 +7,24 @@ import { selects } from '../../../../kube/labelSelectors';
 import { isSince } from '../../../../kube/release';
 import { timestamp } from '../../../../kube/time';
 import type { Condition, Pod } from '../../../../kube/types';
-import { controlledBy, controllerOf, known, knownIn, orphansIn, resolved } from '../caches';
-import { claim, patching, updating } from '../owning';
+import {
+  controlledBy,
+  controllerOf,
+  known,
+  knownIn,
+  orphansIn,
+  resolved,
+} from '../machinery/caches';
+import { claim, patching, updating } from '../machinery/owning';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  type Sync,
+  type SyncContext,
+  together,
+} from '../machinery/syncing';
 import {
   createPod,
   deletePod,
@@ -20,15 +36,6 @@ import {
   lower,
   slowStart,
 } from '../pods';
-import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  type Sync,
-  type SyncContext,
-  together,
-} from '../syncing';
 import {
   awaitsEnds,
   backOffIn,

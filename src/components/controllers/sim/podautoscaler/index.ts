@@ -22,9 +22,9 @@ import {
   type Average,
   type Reckoning,
 } from '../../autoscaling';
-import { known, knownIn } from '../caches';
-import { updating } from '../owning';
-import { ask, controller, type Desk, type Sync, type SyncContext } from '../syncing';
+import { known, knownIn } from '../machinery/caches';
+import { updating } from '../machinery/owning';
+import { ask, controller, type Desk, type Sync, type SyncContext } from '../machinery/syncing';
 import { averageOf, failedAverage, type Terms, tempered } from './arithmetic';
 
 const CACHE = 'horizontalpodautoscalers';

@@ -8,10 +8,10 @@ import type {
   Pod,
   StatefulSet,
 } from '../../../../kube/types';
-import { known, RESOURCES } from '../caches';
 import { REVISION_HASH } from '../controllerRevisions';
-import { aggregated, referenceOf, updating } from '../owning';
-import { ask, type Sync, type SyncContext } from '../syncing';
+import { known, RESOURCES } from '../machinery/caches';
+import { aggregated, referenceOf, updating } from '../machinery/owning';
+import { ask, type Sync, type SyncContext } from '../machinery/syncing';
 
 /**
  * What belongs to a number: a pod's name and its claims (pkg/controller/statefulset, stateful_pod_control.go and

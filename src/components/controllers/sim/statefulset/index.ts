@@ -4,12 +4,26 @@ import type { Change } from '../../../../kube/client/informer';
 import { selects } from '../../../../kube/labelSelectors';
 import { isEnabled } from '../../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../../kube/types';
-import { controlledBy, controllerOf, known, knownIn, orphansIn, resolved } from '../caches';
 import { discard, hashOf, isCurrent, revisionsOf, rewrite, snapshot } from '../controllerRevisions';
 import { partOf } from '../deployment/rollout';
-import { aggregated, claim, updating } from '../owning';
+import {
+  controlledBy,
+  controllerOf,
+  known,
+  knownIn,
+  orphansIn,
+  resolved,
+} from '../machinery/caches';
+import { aggregated, claim, updating } from '../machinery/owning';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  type Sync,
+  type SyncContext,
+} from '../machinery/syncing';
 import { hasEnded, isReady, slowStart, untilAvailable } from '../pods';
-import { ask, controller, type Desk, fail, type Sync, type SyncContext } from '../syncing';
 import {
   createClaims,
   createMember,

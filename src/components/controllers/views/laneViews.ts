@@ -1,24 +1,24 @@
-import type { Micros, SimEvent } from '../../kernel/types';
-import { type ApiWatch, keyOf } from '../../kube/api';
-import type { Informer } from '../../kube/client/apiClient';
-import { isLeading } from '../../kube/client/leaderElection';
-import { limit, requeues, type WorkQueue } from '../../kube/client/workqueue';
-import { sinceStart } from '../../kube/time';
-import type { KubeObject, Lease, Pod, ReplicaSet } from '../../kube/types';
-import { KINDS } from '../apiserver/kinds';
-import { decode } from '../apiserver/sim/etcd';
-import type { ApiServerState } from '../apiserver/types';
-import type { Moment } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { historiesIn, type Mvcc, newest, prefixInterval } from '../etcd/mvcc/keys';
-import type { KubectlState } from '../kubectl/types';
-import { isCut } from '../network/sim/state';
+import type { Micros, SimEvent } from '../../../kernel/types';
+import { type ApiWatch, keyOf } from '../../../kube/api';
+import type { Informer } from '../../../kube/client/apiClient';
+import { isLeading } from '../../../kube/client/leaderElection';
+import { limit, requeues, type WorkQueue } from '../../../kube/client/workqueue';
+import { sinceStart } from '../../../kube/time';
+import type { KubeObject, Lease, Pod, ReplicaSet } from '../../../kube/types';
+import { KINDS } from '../../apiserver/kinds';
+import { decode } from '../../apiserver/sim/etcd';
+import type { ApiServerState } from '../../apiserver/types';
+import type { Moment } from '../../contract';
+import { membersIn, newestStore } from '../../etcd/members';
+import { historiesIn, type Mvcc, newest, prefixInterval } from '../../etcd/mvcc/keys';
+import type { KubectlState } from '../../kubectl/types';
+import { isCut } from '../../network/sim/state';
+import { controlledBy, known } from '../sim/machinery/caches';
+import { type Controller, ROUND } from '../sim/machinery/syncing';
+import { CONTROLLERS, controllersIn } from '../sim/manager';
+import { isActive } from '../sim/pods';
+import type { ControllerState, ControllersState } from '../types';
 import type { Chain } from './ownerChain';
-import { controlledBy, known } from './sim/caches';
-import { CONTROLLERS, controllersIn } from './sim/manager';
-import { isActive } from './sim/pods';
-import { type Controller, ROUND } from './sim/syncing';
-import type { ControllerState, ControllersState } from './types';
 
 /** Controllers as lanes of one process. All of it is read from state and trace when somebody looks: a run pays nothing. */
 export interface LanesView {

@@ -3,10 +3,10 @@ import { dotted, type Span, spanOf } from '../../../kube/addresses';
 import { keyOf } from '../../../kube/api';
 import type { Change } from '../../../kube/client/informer';
 import type { Node } from '../../../kube/types';
-import { known } from './caches';
+import { known } from './machinery/caches';
+import { patching } from './machinery/owning';
+import { ask, controller, fail, type SyncContext } from './machinery/syncing';
 import { tellOfNode } from './nodelifecycle';
-import { patching } from './owning';
-import { ask, controller, fail, type SyncContext } from './syncing';
 
 /** What a node is given when it has registered. */
 

@@ -1,15 +1,15 @@
-import { assert } from '../../../kernel/assert';
-import { chart, setup, waysOf } from '../../../kernel/machine';
-import type { Body, EntityId, EventId, Micros } from '../../../kernel/types';
+import { assert } from '../../../../kernel/assert';
+import { chart, setup, waysOf } from '../../../../kernel/machine';
+import type { Body, EntityId, EventId, Micros } from '../../../../kernel/types';
 import {
   type Answer,
   type Ask,
   call,
   callAfter,
   type Wanted,
-} from '../../../kube/client/apiClient';
-import { type Change, follow } from '../../../kube/client/informer';
-import { report } from '../../../kube/client/recorder';
+} from '../../../../kube/client/apiClient';
+import { type Change, follow } from '../../../../kube/client/informer';
+import { report } from '../../../../kube/client/recorder';
 import {
   add,
   addAt,
@@ -22,11 +22,11 @@ import {
   reserve,
   take,
   type WorkQueue,
-} from '../../../kube/client/workqueue';
-import { note, type Turn, wake } from '../../../kube/daemon';
-import type { Surroundings } from '../../../kube/release';
-import type { KubeObject, ObjectReference, Status } from '../../../kube/types';
-import type { ManagerFlags, NumberFlag } from '../managerFlags';
+} from '../../../../kube/client/workqueue';
+import { note, type Turn, wake } from '../../../../kube/daemon';
+import type { Surroundings } from '../../../../kube/release';
+import type { KubeObject, ObjectReference, Status } from '../../../../kube/types';
+import type { ManagerFlags, NumberFlag } from '../../managerFlags';
 import type {
   Caches,
   ControllerState,
@@ -36,7 +36,7 @@ import type {
   Syncing,
   Worker,
   WorkerStage,
-} from '../types';
+} from '../../types';
 import type { Cache, Kinds } from './caches';
 
 /**

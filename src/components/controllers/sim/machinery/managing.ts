@@ -1,10 +1,15 @@
-import { assert } from '../../../kernel/assert';
-import { drawFraction } from '../../../kernel/draw';
-import { SortedMap } from '../../../kernel/sortedMap';
-import type { Body, Component, EventId } from '../../../kernel/types';
-import type { Credentials } from '../../../kube/api';
-import { type Answer, closeConnection, connect, reconnected } from '../../../kube/client/apiClient';
-import { type Change, follow, listen } from '../../../kube/client/informer';
+import { assert } from '../../../../kernel/assert';
+import { drawFraction } from '../../../../kernel/draw';
+import { SortedMap } from '../../../../kernel/sortedMap';
+import type { Body, Component, EventId } from '../../../../kernel/types';
+import type { Credentials } from '../../../../kube/api';
+import {
+  type Answer,
+  closeConnection,
+  connect,
+  reconnected,
+} from '../../../../kube/client/apiClient';
+import { type Change, follow, listen } from '../../../../kube/client/informer';
 import {
   campaign,
   candidate,
@@ -12,15 +17,15 @@ import {
   isLeading,
   leadUnopposed,
   tickElection,
-} from '../../../kube/client/leaderElection';
-import { hearRecorder, recorder } from '../../../kube/client/recorder';
-import { add, ripen, workQueue } from '../../../kube/client/workqueue';
-import { failToStart, note, processOf, type Turn, wake } from '../../../kube/daemon';
-import type { Release } from '../../../kube/release';
-import { apiServersOf, type KubeSpec, nearestServer } from '../../spec';
-import type { CommandLine } from '../flagNames';
-import { flagsOf, leaseTimesOf, type ManagerFlags } from '../managerFlags';
-import type { ControllersState, ControllersView } from '../types';
+} from '../../../../kube/client/leaderElection';
+import { hearRecorder, recorder } from '../../../../kube/client/recorder';
+import { add, ripen, workQueue } from '../../../../kube/client/workqueue';
+import { failToStart, note, processOf, type Turn, wake } from '../../../../kube/daemon';
+import type { Release } from '../../../../kube/release';
+import { apiServersOf, type KubeSpec, nearestServer } from '../../../spec';
+import type { CommandLine } from '../../flagNames';
+import { flagsOf, leaseTimesOf, type ManagerFlags } from '../../managerFlags';
+import type { ControllersState, ControllersView } from '../../types';
 import { type Cache, RESOURCES, withChange } from './caches';
 import {
   amountOf,

@@ -1,14 +1,14 @@
-import type { Note, SimEvent } from '../../kernel/types';
-import { type ApiRequest, type ApiResponse, type ApiWatch, keyOf } from '../../kube/api';
-import { isLeading } from '../../kube/client/leaderElection';
-import type { KubeList, KubeObject, Node, Pod } from '../../kube/types';
-import type { Moment } from '../contract';
-import { runIndex } from '../noted';
-import { controllerOf } from './sim/caches';
-import { counts, type Memory, readyOf, zoneOf } from './sim/nodelifecycle';
-import { hasEnded, isReady } from './sim/pods';
-import { noExecuteTaints, toleratedFor } from './sim/tainteviction';
-import type { ControllersState } from './types';
+import type { Note, SimEvent } from '../../../kernel/types';
+import { type ApiRequest, type ApiResponse, type ApiWatch, keyOf } from '../../../kube/api';
+import { isLeading } from '../../../kube/client/leaderElection';
+import type { KubeList, KubeObject, Node, Pod } from '../../../kube/types';
+import type { Moment } from '../../contract';
+import { runIndex } from '../../noted';
+import { controllerOf } from '../sim/machinery/caches';
+import { counts, type Memory, readyOf, zoneOf } from '../sim/nodelifecycle';
+import { hasEnded, isReady } from '../sim/pods';
+import { noExecuteTaints, toleratedFor } from '../sim/tainteviction';
+import type { ControllersState } from '../types';
 
 /**
  * What the heartbeat strip draws: nodes and their pods as the controller-manager has heard of them, which need not be

@@ -1,4 +1,4 @@
-import { keyOf } from '../../kube/api';
+import { keyOf } from '../../../kube/api';
 import type {
   Condition,
   Deployment,
@@ -7,11 +7,11 @@ import type {
   Pod,
   PodTemplate,
   ResourceList,
-} from '../../kube/types';
-import { podStatusOf } from '../apiserver/kinds/podColumns';
-import { controllerOf } from './sim/caches';
-import { REVISION } from './sim/deployment/revisions';
-import { isActive, isReady } from './sim/pods';
+} from '../../../kube/types';
+import { podStatusOf } from '../../apiserver/kinds/podColumns';
+import { REVISION } from '../sim/deployment/revisions';
+import { controllerOf } from '../sim/machinery/caches';
+import { isActive, isReady } from '../sim/pods';
 
 /** From an owner of any kind down to its pods. It needs objects and no run: a dump would do. */
 export interface Chain {

@@ -1,13 +1,13 @@
-import type { Note, SimEvent } from '../../kernel/types';
-import { keyOf } from '../../kube/api';
-import { type BatchJob, type CronJob, endOf } from '../../kube/jobs';
-import type { KubeEvent, KubeObject, Pod } from '../../kube/types';
-import { storedObjects } from '../apiserver/objects';
-import type { Moment } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { runIndex } from '../noted';
-import { controllerOf } from './sim/caches';
-import { calendarOf, secondsOf } from './sim/cronjob/calendar';
+import type { Note, SimEvent } from '../../../kernel/types';
+import { keyOf } from '../../../kube/api';
+import { type BatchJob, type CronJob, endOf } from '../../../kube/jobs';
+import type { KubeEvent, KubeObject, Pod } from '../../../kube/types';
+import { storedObjects } from '../../apiserver/objects';
+import type { Moment } from '../../contract';
+import { membersIn, newestStore } from '../../etcd/members';
+import { runIndex } from '../../noted';
+import { calendarOf, secondsOf } from '../sim/cronjob/calendar';
+import { controllerOf } from '../sim/machinery/caches';
 
 /** What the figure `jobs` draws: the first of each kind that nobody owns. Times are seconds since 1970 UTC. */
 export interface JobsView {

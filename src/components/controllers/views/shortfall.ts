@@ -1,12 +1,12 @@
-import type { Micros } from '../../kernel/types';
+import type { Micros } from '../../../kernel/types';
 import {
   claimsOf,
   diskNameOf,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type VolumeAttachment,
-} from '../../kube/storage';
-import { sinceStart } from '../../kube/time';
+} from '../../../kube/storage';
+import { sinceStart } from '../../../kube/time';
 import type {
   Condition,
   Deployment,
@@ -15,14 +15,14 @@ import type {
   Node,
   Pod,
   ReplicaSet,
-} from '../../kube/types';
-import { podStatusOf } from '../apiserver/kinds/podColumns';
-import type { Values } from '../explanation';
+} from '../../../kube/types';
+import { podStatusOf } from '../../apiserver/kinds/podColumns';
+import type { Values } from '../../explanation';
+import { hashOf } from '../sim/controllerRevisions';
+import { byTemplate } from '../sim/deployment/revisions';
+import { isActiveSet, shrinkOld } from '../sim/deployment/rollout';
+import { hasEnded, isActive, isReady, untilAvailable } from '../sim/pods';
 import { type Counted, countOf, type Family, idOf, ordinalsOf } from './ownerChain';
-import { hashOf } from './sim/controllerRevisions';
-import { byTemplate } from './sim/deployment/revisions';
-import { isActiveSet, shrinkOld } from './sim/deployment/rollout';
-import { hasEnded, isActive, isReady, untilAvailable } from './sim/pods';
 
 /** "Why 0/3?": from a workload along owners and causes to the object that knows. */
 export interface Shortfall {

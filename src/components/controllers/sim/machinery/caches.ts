@@ -1,13 +1,17 @@
-import { SortedMap } from '../../../kernel/sortedMap';
-import { keyOf } from '../../../kube/api';
-import type { Autoscaler } from '../../../kube/autoscalers';
-import type { Wanted } from '../../../kube/client/apiClient';
-import type { Change } from '../../../kube/client/informer';
-import type { EndpointSlice, Endpoints } from '../../../kube/endpoints';
-import type { BatchJob, CronJob } from '../../../kube/jobs';
-import type { ResourceQuota } from '../../../kube/quotas';
-import { RBAC, type Role } from '../../../kube/rbac';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/storage';
+import { SortedMap } from '../../../../kernel/sortedMap';
+import { keyOf } from '../../../../kube/api';
+import type { Autoscaler } from '../../../../kube/autoscalers';
+import type { Wanted } from '../../../../kube/client/apiClient';
+import type { Change } from '../../../../kube/client/informer';
+import type { EndpointSlice, Endpoints } from '../../../../kube/endpoints';
+import type { BatchJob, CronJob } from '../../../../kube/jobs';
+import type { ResourceQuota } from '../../../../kube/quotas';
+import { RBAC, type Role } from '../../../../kube/rbac';
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+} from '../../../../kube/storage';
 import type {
   ControllerRevision,
   DaemonSet,
@@ -23,8 +27,8 @@ import type {
   ReplicationController,
   Service,
   StatefulSet,
-} from '../../../kube/types';
-import type { Caches, Controlled } from '../types';
+} from '../../../../kube/types';
+import type { Caches, Controlled } from '../../types';
 
 /** What controllers know of the cluster. */
 

@@ -1,7 +1,7 @@
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Answer, Ask } from '../../../kube/client/apiClient';
-import { selects } from '../../../kube/labelSelectors';
-import type { KubeObject, LabelSelector, OwnerReference } from '../../../kube/types';
+import { keyOf, pathOf } from '../../../../kube/api';
+import type { Answer, Ask } from '../../../../kube/client/apiClient';
+import { selects } from '../../../../kube/labelSelectors';
+import type { KubeObject, LabelSelector, OwnerReference } from '../../../../kube/types';
 import { type Cache, controllerOf, RESOURCES } from './caches';
 import { ask, fail, type Sync, type SyncContext } from './syncing';
 

@@ -1,7 +1,7 @@
-import type { Micros } from '../../kernel/types';
-import { keyOf } from '../../kube/api';
-import { limitsOf } from '../../kube/fenceposts';
-import { sinceStart } from '../../kube/time';
+import type { Micros } from '../../../kernel/types';
+import { keyOf } from '../../../kube/api';
+import { limitsOf } from '../../../kube/fenceposts';
+import { sinceStart } from '../../../kube/time';
 import type {
   ControllerRevision,
   DaemonSet,
@@ -9,23 +9,23 @@ import type {
   KubeObject,
   Pod,
   ReplicaSet,
-} from '../../kube/types';
-import type { Moment } from '../contract';
+} from '../../../kube/types';
+import type { Moment } from '../../contract';
 import {
   AUTOSCALER,
   type Autoscalers,
   type Average,
   type Reckoning,
   type Sample,
-} from './autoscaling';
+} from '../autoscaling';
+import { hashOf } from '../sim/controllerRevisions';
+import { boundsOf } from '../sim/daemonset/posts';
+import { areEqual, byTemplate } from '../sim/deployment/revisions';
+import { available, total, wanted } from '../sim/deployment/rollout';
+import { controllerOf } from '../sim/machinery/caches';
+import { hasEnded, isActive, isReady } from '../sim/pods';
 import { type Counted, countOf, idOf, makesPods, ordinalsOf } from './ownerChain';
 import { partitionOf } from './shortfall';
-import { controllerOf } from './sim/caches';
-import { hashOf } from './sim/controllerRevisions';
-import { boundsOf } from './sim/daemonset/posts';
-import { areEqual, byTemplate } from './sim/deployment/revisions';
-import { available, total, wanted } from './sim/deployment/rollout';
-import { hasEnded, isActive, isReady } from './sim/pods';
 import {
   headOf,
   type Link,

@@ -1,26 +1,26 @@
-import type { EventId, Micros, Note } from '../../kernel/types';
-import { keyOf } from '../../kube/api';
-import { isLeading } from '../../kube/client/leaderElection';
-import type { ProcessState } from '../../kube/daemon';
-import { compareQuantities, sumOf } from '../../kube/quantity';
-import { isInScope, namesAbout, type ResourceQuota, usageOf } from '../../kube/quotas';
-import { timestamp } from '../../kube/time';
-import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../../kube/types';
-import { changesOf } from '../apiserver/apiChanges';
-import { whenSaid } from '../apiserver/inquiries';
-import { storedObjects } from '../apiserver/objects';
-import { decode } from '../apiserver/sim/etcd';
-import type { Moment } from '../contract';
-import type { WatchResponseBody } from '../etcd/kv/types';
-import { membersIn, newestStore } from '../etcd/members';
-import { lastNoted, runIndex } from '../noted';
+import type { EventId, Micros, Note } from '../../../kernel/types';
+import { keyOf } from '../../../kube/api';
+import { isLeading } from '../../../kube/client/leaderElection';
+import type { ProcessState } from '../../../kube/daemon';
+import { compareQuantities, sumOf } from '../../../kube/quantity';
+import { isInScope, namesAbout, type ResourceQuota, usageOf } from '../../../kube/quotas';
+import { timestamp } from '../../../kube/time';
+import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../../../kube/types';
+import { changesOf } from '../../apiserver/apiChanges';
+import { whenSaid } from '../../apiserver/inquiries';
+import { storedObjects } from '../../apiserver/objects';
+import { decode } from '../../apiserver/sim/etcd';
+import type { Moment } from '../../contract';
+import type { WatchResponseBody } from '../../etcd/kv/types';
+import { membersIn, newestStore } from '../../etcd/members';
+import { lastNoted, runIndex } from '../../noted';
+import { byTemplate } from '../sim/deployment/revisions';
+import { controllerOf } from '../sim/machinery/caches';
+import { controllersIn } from '../sim/manager';
+import { hasEnded, isReady } from '../sim/pods';
+import type { ControllersState } from '../types';
 import { type Counted, countOf, familyOf, idOf, makesPods, plainly } from './ownerChain';
 import { gistOf, type Scope, type Shortfall, shortfallOf, type Witness } from './shortfall';
-import { controllerOf } from './sim/caches';
-import { byTemplate } from './sim/deployment/revisions';
-import { controllersIn } from './sim/manager';
-import { hasEnded, isReady } from './sim/pods';
-import type { ControllersState } from './types';
 
 /** A workload as a run knows it: since when each object says what it says, and what has become of its pods. */
 
