@@ -177,7 +177,7 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: Each pod now shows what the API server believes: of zone a, old news.
+      - en: "Each pod now shows what the API server believes: of zone a, old news."
         ko: 파드마다 API 서버가 믿는 상태를 적었어요. 존 a의 것은 옛 소식이에요.
       - when: 60s
         say:
@@ -257,7 +257,7 @@ closing:
   takeaway: *takeaway
   note: E2
   card:
-    en: Nobody chooses once and for all: only a cut forces it, part by part. In zone a etcd refused; the kubelets went on with old news.
+    en: "Nobody chooses once and for all: only a cut forces it, part by part. In zone a etcd refused; the kubelets went on with old news."
     ko: 선택은 끊겼을 때만 필요하고, 부분마다 달라요. 존 a에서 etcd는 거절했고 kubelet은 옛 소식대로 계속했어요.
   challenge:
     en: "Your own Tuesday: cut something else. Will the update get done?"

@@ -183,7 +183,7 @@ closing:
     en: Delete two of the nine pods while the worker is busy.
     ko: 워커가 바쁠 때 파드 아홉 중 둘을 지워 보세요.
   because:
-    en: One look made up for both: “+2 pods”. What waits now is only the news of the controller’s own work.
+    en: "One look made up for both: “+2 pods”. What waits now is only the news of the controller’s own work."
     ko: 한 번 보고 둘을 다 채웠어요. 지금 기다리는 것은 컨트롤러가 한 일의 소식일 뿐이에요.
   deeds:
     - label: { en: Delete two pods, ko: 파드 둘 지우기 }
