@@ -111,6 +111,8 @@ export interface FigureProps {
     readonly shown: ReadonlySet<string>;
     readonly objects: Objects;
     readonly share: number;
+    /** The virtual times of the two pictures; `instant.at` runs from one to the other. */
+    readonly between?: readonly number[];
   } | null;
   /** Messages that have arrived in this step: each leaves a mark until the step ends. */
   readonly landed: readonly FlightView[];

@@ -196,6 +196,8 @@ export interface Shot {
   readonly glide: {
     readonly objects: Shot['objects'];
     readonly share: number;
+    /** The virtual times of the two points. */
+    readonly between: readonly number[];
     readonly isFirst: boolean;
   } | null;
 }
@@ -251,7 +253,13 @@ export class Film {
     const length = scene.wait === null ? to - from : GLIDE;
     const objects = new Map(worlds[behind + 1]);
     for (const flight of flying) objects.set(flight.id, flight);
-    return { objects, share: Math.max(0, 1 - (to - millis) / length), isFirst: behind === 0 };
+    const between = scene.points.slice(behind, behind + 2).map(({ at }) => at);
+    return {
+      objects,
+      between,
+      share: Math.max(0, 1 - (to - millis) / length),
+      isFirst: behind === 0,
+    };
   }
 
   /** Words are read in their order: what is true already waits for what stands before it. */

@@ -20,12 +20,16 @@ export interface Sheets {
   readonly isOfFrame?: true;
   /** The layers of its panel. */
   readonly live: readonly string[];
+  /** What takes the narrow paper's place in a room that is too small for the wide one, if it can use any shape. */
+  readonly paperFor?: (room: Size) => typeof NARROW;
   /** Of all layers: `marksOf` leaves out those that are not shown. */
   readonly layout: (input: SheetInput) => Mark[];
 }
 
 export interface SheetInput extends Pick<FigureProps, 'instant' | 'show' | 'lang'> {
   readonly isNarrow: boolean;
+  /** Absent = `NARROW` or `WIDE`. */
+  readonly paper?: typeof NARROW;
 }
 
 /** `type` = the size of ordinary words on it. */
@@ -48,11 +52,17 @@ function staged(sheets: Sheets, { instant, size, room, show, glide, lang, select
   const typeOn = ({ width, height, type }: typeof WIDE) =>
     Math.min(LARGEST_TYPE, type * Math.min(room.width / width, room.height / height));
   const isNarrow = typeOn(WIDE) < Math.min(16, typeOn(NARROW));
-  const paper = isNarrow ? NARROW : WIDE;
+  const paper = isNarrow ? (sheets.paperFor?.(room) ?? NARROW) : WIDE;
   const scale = Math.max(0.25, typeOn(paper) / paper.type);
-  const from = marksOf(sheets, { instant, show: glide?.shown ?? show, lang, isNarrow });
+  const from = marksOf(sheets, { instant, show: glide?.shown ?? show, lang, isNarrow, paper });
   const to = glide
-    ? marksOf(sheets, { instant: { ...instant, objects: glide.objects }, show, lang, isNarrow })
+    ? marksOf(sheets, {
+        instant: { ...instant, objects: glide.objects },
+        show,
+        lang,
+        isNarrow,
+        paper,
+      })
     : from;
   const left = (room.x + room.width / 2) / scale - paper.width / 2;
   const top = (room.y + room.height / 2) / scale - paper.height / 2;

@@ -30,11 +30,11 @@ function borderOf(count: number, until: string, timeline: readonly object[]) {
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
   const history = new Runs(read.scenario, 1, partsFor(read.scenario.cluster)).open([]);
-  return (seconds: number, width = 1_300) => {
+  return (seconds: number, width = 1_300, isBare = false) => {
     const at = seconds * 1e6;
     const step = history.stepAt(at);
     const view = borderAt({ history, at, step, world: history.worldAt(step) });
-    const paper = { width, height: 420, type: 14, scrolls: true };
+    const paper = { width, height: 420, type: 14, scrolls: true, isBare };
     const { marks } = borderLayout({ view, at, flights: [], show, say: texts.en }, paper);
     expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
     expect(marks.filter((one) => one.x + one.width > width)).toEqual([]);
@@ -58,6 +58,9 @@ test('each fault of the provider shows where it strikes, and no answer before it
   expect(at(6).rows[2]).toEqual(['load balancers', '1', '0', '1', '1']);
   expect(at(11).words).toMatch(/EnsureLoadBalancer shop no answer for 0 s/);
   expect(at(17).words).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
+  expect(at(17, 342, true).words).toMatch(
+    /n1 Ready, zone a n1 run.* n1 10.244.0.0.24 n1 .*2 nodes/,
+  );
   expect(at(24).words).toMatch(/provider: outage .* ListRoutes the provider is unavailable/);
   expect(at(35).words).toMatch(/provider: 5 s a call .* ListRoutes no answer for 3 s/);
   expect(at(45).words).toMatch(/n2 Ready, zone a n2 deleted .* leads nowhere .* ListRoutes lost/);

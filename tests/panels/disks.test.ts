@@ -175,6 +175,9 @@ test.each([
   expect(
     rowsAt(12, [[1, { do: 'crash', target: 'provisioner', signal: 'KILL' }]])[0]?.claims,
   ).toMatchObject([{ cause: 'ordered', absent: 'provisioner' }]);
+  const [node] = rowsAt(20)[0]?.nodes ?? [];
+  const [dead] = rowsAt(20, [[19, { do: 'crash', target: node?.name ?? '', signal: 'KILL' }]]);
+  expect([node?.news, dead?.nodes[0]?.news]).toEqual([undefined, 'off']);
 });
 
 test('a pod on a second node is told where its disk is', () => {

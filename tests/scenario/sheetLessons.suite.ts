@@ -144,6 +144,7 @@ test('stateful gives no answer away, and has the old disk under each new pod but
   expect(disksIn(lost).map((one) => first.includes(one))).toEqual([true, false, true]);
   expect(grown).toContain('db-2 Running');
   expect(lost).toContain('db-1 Running');
+  expect([back, grown, lost].map((one) => one.split('new, empty').length - 1)).toEqual([0, 0, 1]);
 });
 
 test.each(SEEDS)(
@@ -164,6 +165,20 @@ test.each(SEEDS)(
     expect(freed).toMatch(/deleted .* over new pod on node-[13] db-0/);
   },
 );
+
+test('node-dies draws each new pod under the node that it is on', () => {
+  const { history, scenario } = told(lesson('node-dies'), 42);
+  const { stop, scene } = scenario.lesson.at(-1) ?? expect.fail('it has no steps');
+  const { at, step } = resolveMoment(history, stop) ?? expect.fail('it does not end');
+  const moment = { history, at, step, world: history.worldAt(step) };
+  const instant = { at, objects: new Map(sceneryOf(history, 'heartbeats', components)(moment)) };
+  const show = new Set(scene?.show);
+  const downwards = marksOf(heartbeats.sheets, { instant, show, lang: 'en', isNarrow: false })
+    .toSorted((a, b) => a.y - b.y)
+    .flatMap(({ words = [] }) => words.map(({ text }) => text))
+    .filter((text) => /node-\d$/.test(text));
+  expect(downwards.join(', ')).toBe('node-1, new pod on node-1, node-2, node-3, new pod on node-3');
+});
 
 test.each(SEEDS)('quiet-controllers shows the silent API only after the guess, seed %i', (seed) => {
   const [made, picked, listed, ready, asked, silent, behind, said, gone] = picturesOf(

@@ -23,6 +23,7 @@ import { idOf, ordinalsOf, plainly } from '../controllers/views/ownerChain';
 import { gistOf } from '../controllers/views/shortfall';
 import { isLeftOut, type Run, runAt } from '../controllers/views/workloads';
 import type { Manifest } from '../kubectl/types';
+import type { KubeletState } from '../kubelet/types';
 
 /** What the figure `disks` draws and the cards of its things begin with, as it stands in etcd. */
 export interface DisksView {
@@ -50,6 +51,8 @@ export interface Thing extends Finding {
   /** As kubectl prints it; '' = the object does not exist. */
   readonly status: string;
   readonly isReady?: boolean;
+  /** Of a node: its machine has no power or is gone, or only its kubelet is not heard. Of a volume: see `isFresh`. */
+  readonly news?: 'off' | 'silent' | 'fresh';
   /** Whole seconds since it was made, and since it was deleted. */
   readonly age: number;
   readonly deletedFor?: number;
@@ -126,6 +129,8 @@ type Trouble =
 
 /** Of the pods that a StatefulSet has yet to make. */
 const FORESEEN = 3;
+/** Seconds for which a disk is called new. */
+const FRESH = 300;
 
 export function disksAt(moment: Moment): DisksView | null {
   const run = runAt(moment);
@@ -230,10 +235,34 @@ function rowOf(chain: Chain): DiskRow {
     key,
     pods: pods.map((pod) => ({ ...thingOf(run, pod, ofPod(chain, pod)), isReady: isReady(pod) })),
     claims,
-    volumes: volume ? [held(volume, ofVolume(run, volume))] : [],
-    nodes: [attached, listed].find(({ length }) => length > 0) ?? mounted,
+    volumes: (volume ? [held(volume, ofVolume(run, volume))] : []).map((one) =>
+      isFresh(chain, one) ? { ...one, news: 'fresh' } : one,
+    ),
+    nodes: ([attached, listed].find(({ length }) => length > 0) ?? mounted).map((one) => ({
+      ...one,
+      ...silenceOf(run, one.name),
+    })),
     ...(remedy && { remedy }),
   };
+}
+
+/** It has just been made for a claim whose namesake had another one. */
+function isFresh({ run, claim }: Chain, { name, age }: Thing): boolean {
+  if (!claim || name !== `pvc-${claim.metadata.uid}` || age >= FRESH) return false;
+  return run
+    .versionsOf(idOf(claim))
+    .some(({ object }) => ((object as Claim | null)?.spec.volumeName || name) !== name);
+}
+
+function silenceOf(run: Run, name: string): Pick<Thing, 'news'> {
+  const kubelet = run.moment.world.entities.get(`kubelet/${name}`)?.state as
+    | KubeletState
+    | undefined;
+  if (kubelet && kubelet.machine.offSince !== null) return { news: 'off' };
+  const ready = run
+    .get<Node>(`node/${name}`)
+    ?.status?.conditions?.find(({ type }) => type === 'Ready');
+  return !run.isTended(name) || ready?.status === 'Unknown' ? { news: 'silent' } : {};
 }
 
 function thingOf({ epoch, now }: Run, object: KubeObject, finding: Finding): Thing {

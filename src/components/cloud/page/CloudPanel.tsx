@@ -11,13 +11,15 @@ import { borderLayout } from './cloudLayout';
 import { texts } from './cloudTexts';
 import { Deeds } from './ProviderCard';
 
-/** Beside the drawing, for a scroll bar; under it, for the why and for each row of buttons. */
-const SPARE = { width: 16, why: 48, row: 36 };
+/** Beside the drawing, for its outlines; under it, for the why and for each row of buttons. */
+const SPARE = { width: 2, why: 26, row: 36, wall: 50 };
 /** All buttons in one row. */
 const BUTTONS = { study: 620, article: 620, projector: 900 };
+/** The largest is taken that has room and costs no word. */
+const TYPES = [22, 20, 18, 17, 16, 15];
 
 /** The figure at the cursor, as large as its room, and what can be done to the provider. */
-export default function CloudPanel({ instant, side, size, variant }: PanelProps) {
+export default function CloudPanel({ instant, side, size, variant, isHalf }: PanelProps) {
   const { store } = useOrrery();
   const say = texts[useOrreryState(({ view }) => view.lang)];
   const show = new Set(useOrreryState((state) => toldLayers(state, sheets.name)) ?? sheets.live);
@@ -25,23 +27,32 @@ export default function CloudPanel({ instant, side, size, variant }: PanelProps)
   const view = new Map(useAsked('scenery', { figure: sheets.name }, side)).get(sheets.name);
   if (view?.kind !== 'border') return <div data-busy />;
   const isPage = variant === 'article';
-  const rows = side === 'own' ? Math.ceil(BUTTONS[variant] / size.width) : 0;
-  const drawn = borderLayout(
-    { view, at: instant.at, flights: [], show, say },
-    {
-      width: Math.min(1_300, size.width - (isPage ? 0 : SPARE.width)),
-      height: isPage ? 460 : size.height - SPARE.why - rows * SPARE.row,
-      type: variant === 'projector' ? 18 : size.width < 900 ? 14 : 16,
-      scrolls: true,
-    },
-  );
+  const width = Math.min(1_300, size.width - SPARE.width);
+  const row = variant === 'projector' ? SPARE.wall : SPARE.row;
+  const foot = isHalf ? 0 : SPARE.why + Math.ceil(BUTTONS[variant] / size.width) * row;
+  const height = isPage ? 460 : size.height - foot;
+  // An Event on one side would put the rows of two branches out of line.
+  if (isHalf) show.delete('event');
+  const isBare = isHalf && width < 620;
+  const sight = { view, at: instant.at, flights: [], show, say };
+  const laid = (type: number) =>
+    borderLayout(sight, { width, height, type, scrolls: true, isBare });
+  const wordsIn = ({ marks }: typeof least) => marks.flatMap(({ words = [] }) => words).length;
+  const least = laid(14);
+  const drawn =
+    TYPES.filter((type) => width >= (isBare ? 21 : 44) * type)
+      .map(laid)
+      .find((one) => one.height <= height + 1 && wordsIn(one) >= wordsIn(least)) ?? least;
   const lit = drawn.marks.find(({ is }) => is?.entity === chosen);
   const marks = drawn.marks.map((one) => (one === lit ? { ...one, look: `${one.look} lit` } : one));
   function onSelect(id: string | null): void {
     choose(id === chosen ? null : id);
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
   }
-  const machine = /^(?:machine |node\/|no node )(.+)/.exec(lit?.key ?? '')?.[1];
+  const machine = view.bands
+    .find(({ ware }) => ware === 'machines')
+    ?.pairs.flat()
+    .find(({ id }) => id === chosen)?.name;
   return (
     <div className="sheets live provider" style={isPage ? undefined : { height: size.height }}>
       <div>
@@ -55,8 +66,8 @@ export default function CloudPanel({ instant, side, size, variant }: PanelProps)
         />
       </div>
       <footer>
-        <p aria-live="polite">{lit?.is?.label ?? say.hint}</p>
-        {side === 'own' && <Deeds machine={machine} />}
+        <p aria-live="polite">{lit?.is?.label ?? (isHalf ? '' : say.hint)}</p>
+        {!isHalf && <Deeds machine={machine} />}
       </footer>
     </div>
   );

@@ -77,13 +77,13 @@ export function Deeds({ machine }: { machine?: string | undefined }) {
   const scene = sceneOf(objects);
   const deeds = cloudVerbs
     .flatMap((verb) => verb.offers(scene))
-    .filter(({ id }) => id.startsWith(machine ? `machine/${machine}/` : 'cloud/'))
     // A verb offers only its own actions.
     .map(({ id, line, action }) => ({
       label: say.deeds[id.replace('cloud/', '')] ?? line[lang],
       title: line[lang],
       action: action as Action,
-    }));
+    }))
+    .filter(({ action }) => (action.do === 'machine' ? action.target : undefined) === machine);
   let n = 1;
   while (objects.get(`service/default/lb-${n}`)) n += 1;
   if (!machine)

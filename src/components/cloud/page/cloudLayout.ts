@@ -19,6 +19,8 @@ interface Paper {
   readonly type: number;
   /** It grows longer before its rows grow too low. */
   readonly scrolls: boolean;
+  /** Nobody stands between the two sides, so their rows keep their words on little paper. */
+  readonly isBare?: boolean;
 }
 
 interface Sight {
@@ -86,9 +88,9 @@ const SECOND = 1_000_000;
 const [FRESH, NEWS, EVENT] = [2 * SECOND, 6 * SECOND, 20 * SECOND];
 
 /** On narrow paper a call is written under whoever makes it, not beside. */
-function columnsOf(width: number) {
-  const isNarrow = width < 720;
-  const side = width * (isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
+function columnsOf({ width, type, isBare }: Paper) {
+  const isNarrow = width < 44 * type;
+  const side = width * (isBare ? 0.485 : isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
   const pad = width * (isNarrow ? 0.014 : 0.016);
   const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
   const border = outside - pad;
@@ -99,23 +101,24 @@ function columnsOf(width: number) {
 
 export function borderLayout(sight: Sight, paper: Paper) {
   const { view, show, at } = sight;
-  const { width, type, scrolls } = paper;
-  const small = Math.max(12, type - 3);
-  const setting = { ...sight, ...paper, ...columnsOf(width), small };
+  const { width, type, scrolls, isBare } = paper;
+  const small = Math.max(12, type - (isBare ? 2 : 3));
+  const setting = { ...sight, ...paper, ...columnsOf(paper), small };
   const bands = view.bands.filter(({ ware }) => show.has(ware));
   const news = show.has('event') && view.news && at - view.news.at < EVENT ? view.news.text : '';
   const foot = printed(news, area(0, 0, width, small * 4), small, small * 1.3, 'mono no');
-  const [title, head, gap] = [type * 2.1, small * 1.5, small * 0.6];
+  const [title, head] = isBare ? [type * 1.6, small * 1.4] : [type * 2.1, small * 1.5];
+  const gap = small * (isBare ? 1.5 : 0.6);
   const below = news ? foot.height + gap : 0;
   const free = paper.height - 4 - title - below - bands.length * (head + gap);
   // A band with more than so many pairs has cells instead of rows.
-  const least = setting.isNarrow || bands.length < 3 ? 2 : 1.5;
+  const least = isBare ? 1 : setting.isNarrow || bands.length < 3 ? 2 : 1.5;
   const slotsOf = (most: number) =>
     bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(least, pairs.length)));
   const pitchOf = (most: number) => free / slotsOf(most).reduce((sum, one) => sum + one, 0);
   const most = [8, 6, 4].find((one) => pitchOf(one) >= small * 1.7) ?? (scrolls ? 4 : 3);
   const pitch = Math.max(
-    scrolls ? small * (setting.isNarrow ? 1.8 : 1.55) : 0,
+    scrolls ? small * (setting.isNarrow && !isBare ? 1.8 : 1.55) : 0,
     Math.min(type * 4.4, pitchOf(most)),
   );
   let y = title;
@@ -141,7 +144,7 @@ export function borderLayout(sight: Sight, paper: Paper) {
             ? { ...one, look: `${one.look} kept` }
             : one,
         ),
-        keeperOf(setting, band, lane, head),
+        ...(isBare ? [] : [keeperOf(setting, band, lane, head)]),
         ...(talk ? wire(setting, band, talk, levelOf(setting, lane, target)) : []),
       ]);
     }),
@@ -171,26 +174,27 @@ function frames(setting: Setting, title: number, bottom: number, managerEnd: num
   const heading = (texts: readonly string[], x: number, room: number, look = '') =>
     fitted(texts, [type, small, small - 2, 12], room, { x, y, look: `strong ${look}` });
   const span = keeperEnd - keeper;
+  const manager = {
+    ...sheet(
+      view.manager ? `cloud/${view.manager}` : 'no manager',
+      view.isLed ? 'leaf' : 'vacant',
+      area(keeper, 0, span, managerEnd),
+      view.isLed ? say.manager : say.noManager,
+      [],
+    ),
+    words: heading(
+      ['cloud-controller-manager', 'cloud-contr.-manager'],
+      span / 2,
+      span + 4,
+      `middle ${view.isLed ? '' : 'no'}`,
+    ),
+  };
   return [
     {
       ...sheet('cluster', 'plain', area(0, 0, side, title), say.cluster[1], []),
       words: heading([say.cluster[0]], 0, side),
     },
-    {
-      ...sheet(
-        view.manager ? `cloud/${view.manager}` : 'no manager',
-        view.isLed ? 'leaf' : 'vacant',
-        area(keeper, 0, span, managerEnd),
-        view.isLed ? say.manager : say.noManager,
-        [],
-      ),
-      words: heading(
-        ['cloud-controller-manager', 'cloud-contr.-manager'],
-        span / 2,
-        span + 4,
-        `middle ${view.isLed ? '' : 'no'}`,
-      ),
-    },
+    ...(setting.isBare ? [] : [manager]),
     {
       ...sheet(
         PROVIDER,
@@ -300,11 +304,11 @@ function wordsOf(
   const tone = TONES[one.state];
   const ink = LOOKS[tone][1];
   // An address needs all of a phone's column.
-  const x = at.width < 120 ? 4 : type * 0.6;
+  const x = at.width < 120 ? 4 : at.width < 13 * type ? 6 : type * 0.6;
   const [room, y] = [at.width - 2 * x + 2, at.height / 2];
   const sign = tone === 'lost' ? '✕' : tone === 'ill' ? '!' : '';
   const state = (left: number, top: number, texts = states) =>
-    fitted(texts, left > 0 ? [small] : [small, 12, 11], room - left, {
+    fitted(texts, left > 0 ? [small, Math.max(12, small - 2)] : [small, 12, 11], room - left, {
       x: x + left,
       y: top,
       look: ink,
@@ -328,7 +332,8 @@ function wordsOf(
     ...state(after, y, [sign]),
   ];
   if (aside) return [...named(small, y), aside];
-  return one.state === 'range' || one.state === 'route' ? state(0, y) : named(small, y);
+  const isAddress = one.state === 'range' || one.state === 'route';
+  return [...(isAddress ? state(0, y) : []), ...named(small, y)].slice(0, 1);
 }
 
 /** As high as its band, so that it can call about any row. */
@@ -342,16 +347,22 @@ function keeperOf(setting: Setting, { ware, isKept }: Band, lane: Area, head: nu
   const label = isKept || isMissing ? why : `${why} ${say.idle}`;
   return {
     ...sheet(`keeper ${ware}`, isKept ? 'keeper' : 'vacant', at, label, []),
-    words: fitted([name], [isNarrow ? small : type, small, 12], at.width - 4, {
-      x: at.width / 2,
-      y: height / 2,
-      look: isKept ? 'middle strong' : 'middle quiet',
-    }),
+    words: fitted(
+      [name],
+      [isNarrow || at.width < 10 * type ? small : type, small, 12],
+      at.width - 4,
+      {
+        x: at.width / 2,
+        y: height / 2,
+        look: isKept ? 'middle strong' : 'middle quiet',
+      },
+    ),
   };
 }
 
 /** The wire leads to what the call is about, as far as its words stay within the band. */
-function levelOf({ small, isNarrow }: Setting, lane: Area, target: Area = lane): number {
+function levelOf({ small, isNarrow, isBare }: Setting, lane: Area, target: Area = lane): number {
+  if (isBare) return lane.y + lane.height - small * 0.3;
   const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.2, small * 1.4];
   const wanted = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
   return Math.max(lane.y + above, wanted);
@@ -396,8 +407,8 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
 
   const [near, far] = [isNarrow ? keeper + 6 : keeperEnd - pad * 0.7, outside - 1];
   const apart = isNarrow ? 4 : type * 0.35;
-  const left = isNarrow ? keeper : keeperEnd;
-  const room = (isNarrow ? keeperEnd : border) - left;
+  const start = isNarrow ? keeper : keeperEnd;
+  const room = setting.isBare ? setting.side - pad : (isNarrow ? keeperEnd : border) - start;
   const gloss = say.glosses[`${call} ${said}`];
   const seconds = Math.floor(age / SECOND);
   const why = [
@@ -419,7 +430,13 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
       span: [0, 0.01],
     }));
   }
-  function label(key: string, texts: readonly string[], top: number, look: string): Mark {
+  function label(
+    key: string,
+    texts: readonly string[],
+    top: number,
+    look: string,
+    left = start,
+  ): Mark {
     const at = area(left, top, room, small * 1.5);
     const place = { x: room / 2, y: at.height / 2, look: `middle ${look}` };
     const sizes = [small, Math.max(12, small - 2)];
@@ -436,9 +453,23 @@ function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
     ? [said, said.replace(/[:(].*/, '')]
     : [...(gloss ? [`${said}: ${gloss}`] : []), said];
   const silence = isLost ? say.lost[0] : show.has('calls') ? say.waiting(seconds)[0] : '';
+  const asked = [`${call} ${about}`.trim(), call];
+  if (setting.isBare) {
+    const [reply, isBad] = back > 0 ? [answer, isRefusal] : [[silence], isLost];
+    return [
+      label(
+        'call',
+        asked.map((one) => `${one} →`),
+        y,
+        ink,
+        0,
+      ),
+      label('answer', reply, y, isBad ? 'no' : ink, outside - pad / 2),
+    ];
+  }
   return [
     ...arrow('call', near, near + Math.max(1, (far - near) * out), y - apart, ''),
-    label('call', [`${call} ${about}`.trim(), call], y - apart - small * 1.6, ink),
+    label('call', asked, y - apart - small * 1.6, ink),
     ...(back > 0
       ? [
           ...arrow('answer', far, far - (far - near) * back, y + apart, isRefusal ? 'refusal' : ''),

@@ -132,6 +132,7 @@ const en = {
     running: (name, zone, id) => [
       `${name} runs in zone ${zone}. Its providerID is ${id}.`,
       `running, zone ${zone}`,
+      `runs, zone ${zone}`,
       `zone ${zone}`,
     ],
     unseen: (name) => [
@@ -169,6 +170,7 @@ const en = {
     balancer: (name, ip, ...hosts) => [
       `${ip} passes requests for ${name} on to ${some(hosts) || 'no node'}. It knows nodes, not pods.`,
       `to ${hosts.length} ${hosts.length === 1 ? 'node' : 'nodes'}`,
+      `${hosts.length} ${hosts.length === 1 ? 'node' : 'nodes'}`,
     ],
     noBalancer: (name) => [`The provider has made none for ${name}.`, 'none yet'],
     bound: (name) => [`${name} is bound to the volume that stands for this disk.`, 'Bound'],

@@ -29,11 +29,13 @@ export const sheets: Sheets = {
     'namesakes',
     'zones',
   ],
-  layout({ instant, show, lang, isNarrow }) {
+  // Wherever names have room beside their rows: above them, they could belong to either neighbour.
+  paperFor: ({ width, height }) =>
+    width < 540 ? NARROW : { width, height, type: width < 680 ? 15 : 17 },
+  layout({ instant, show, lang, isNarrow, paper = isNarrow ? NARROW : WIDE }) {
     const view = instant.objects.get('heartbeats');
     if (view?.kind !== 'heartbeats') return [];
-    const paper = { ...(isNarrow ? NARROW : WIDE), scrolls: false };
-    return stripLayout(view, instant.at, show, texts[lang], paper).marks;
+    return stripLayout(view, instant.at, show, texts[lang], { ...paper, scrolls: false }).marks;
   },
 };
 

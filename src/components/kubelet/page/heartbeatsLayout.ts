@@ -35,6 +35,9 @@ interface Row {
   readonly layer: string;
   /** Absent = it shares what is left with the others. */
   readonly height?: number;
+  /** The node whose rows these are; a guest is told after its predecessor, but stands last among them. */
+  readonly node?: string;
+  readonly isGuest?: boolean;
   readonly draw: (lane: Area) => Mark[];
 }
 
@@ -86,18 +89,22 @@ export function stripLayout(
   );
   const name = isNarrow ? small + 1 : 0;
   const thick = Math.min(type * 2.4, (pitch - name) * 0.82);
-  let y = top;
-  const marks = rows.flatMap(({ layer, height, draw }) => {
+  const placed = rows.filter(({ isGuest }) => !isGuest);
+  for (const guest of rows.filter(({ isGuest }) => isGuest))
+    placed.splice(placed.findLastIndex(({ node }) => node === guest.node) + 1, 0, guest);
+  const below = (some: readonly Row[]) => some.reduce((y, row) => y + (row.height ?? pitch), top);
+  const marks = rows.flatMap((row) => {
+    const { layer, height, draw } = row;
+    const y = below(placed.slice(0, placed.indexOf(row)));
     const lane = height
       ? area(0, y, width, height)
       : area(left, y + (pitch + name - thick) / 2, width - left, thick);
-    y += height ?? pitch;
     return draw(lane).map((one) => ({ ...one, layer: one.layer || layer }));
   });
   const axis = nodes.length > 0 ? axisOf(setting, span, step, top - 4) : [];
   return {
     width,
-    height: y,
+    height: below(rows),
     marks: [...axis, ...marks].map((one): Mark => ({ span: LATE, ...one })),
   };
 }
@@ -159,7 +166,9 @@ function rowsOf(setting: Setting): Row[] {
     ...(outage ? [remark(setting, 'zones', 'outage', outage, say.anew, 'strong no')] : []),
     ...view.zones.flatMap((zone) => [
       ...zoneRows(setting, zone),
-      ...zone.nodes.flatMap((node) => nodeRows(setting, node, node === timed)),
+      ...zone.nodes.flatMap((node) =>
+        nodeRows(setting, node, node === timed).map((row) => ({ node: node.name, ...row })),
+      ),
     ]),
     ...(view.more[0] > 0 ? [remark(setting, 'beats', 'more', ...say.moreNodes(...view.more))] : []),
   ];
@@ -381,13 +390,20 @@ function podRows(
   };
   const ghost = pod.course.find(({ state }) => state === 'ghost');
   if (heir === null && ghost === undefined) return [own];
+  const born = heir?.course[0]?.from ?? Infinity;
+  const isAsked = isStateful && !show.has('namesakes');
+  const isBorn = !isAsked && heir !== null && born <= now;
+  // A new pod stands under the node that it is on. Its row is kept free there, unless it has to say why it waits.
+  const home =
+    isBorn || !isStateful
+      ? setting.view.zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === heir?.node)
+      : undefined;
+  if (home?.pods.some(({ uid }) => uid === heir?.uid)) return [own];
   function successor(lane: Area): Mark[] {
+    if (home && !isBorn) return [];
     const key = `heir ${pod.uid}`;
-    const born = heir?.course[0]?.from ?? Infinity;
-    const isAsked = isStateful && !show.has('namesakes');
-    const isBorn = !isAsked && heir !== null && born <= now;
     const lack = isStateful && ghost && (ghost.to ?? Infinity) > now ? say.nameTaken : say.noHeir;
-    const [text, why] = isAsked ? say.asked : isBorn ? say.heir(heir.node) : lack;
+    const [text, why] = isAsked ? say.asked : isBorn && heir ? say.heir(heir.node) : lack;
     const x = xOf(Math.min(born, now));
     const room = { ...lane, width: x - lane.x };
     const look = `right strong ${isBorn || isAsked ? '' : 'no'}`;
@@ -398,10 +414,11 @@ function podRows(
     });
     return [
       mark(`${key} words`, 'plain', room, why, words),
-      ...(isBorn ? life(lane, key, heir, why) : []),
+      ...(isBorn && heir ? life(lane, key, heir, why) : []),
     ];
   }
-  return [own, { layer: isStateful ? 'stateful' : 'heirs', draw: successor }];
+  const layer = isStateful ? 'stateful' : 'heirs';
+  return [own, { layer, draw: successor, ...(home && { node: home.name, isGuest: true }) }];
 }
 
 /** Measures from a node's last sign of life up to now, or to the first replacement. */

@@ -1,5 +1,11 @@
 import { type Area, fitted, type Mark, widthOf, word } from '../../../ui/marks';
-import { SheetFigure, type SheetInput, SheetPanel, type Sheets } from '../../../ui/Sheets';
+import {
+  NARROW as PHONE,
+  SheetFigure,
+  type SheetInput,
+  SheetPanel,
+  type Sheets,
+} from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../panel';
 import { type Part, readZones, type Zone, type ZonePod, type ZoneReading } from './zoneReading';
 import { texts, type Words } from './zoneTexts';
@@ -17,11 +23,18 @@ export const sheets: Sheets = {
   },
   isOfFrame: true,
   live: ['parts', 'pods', 'changes', 'clock', 'beliefs', 'truth', 'schedulers'],
+  paperFor: ({ width, height }) => ({
+    ...PHONE,
+    width: Math.max(PHONE.width, Math.min(640, (PHONE.height * width) / height)),
+  }),
   layout,
 };
 
-export default function ZonesFigure(props: FigureProps) {
-  return <SheetFigure {...props} sheets={sheets} />;
+/** It knows nothing of the time between two pictures, so its clock tells that of the one which can be read. */
+export default function ZonesFigure({ instant, ...props }: FigureProps) {
+  const { between = [], share = 0 } = props.glide ?? {};
+  const at = between[share < span[0] ? 0 : 1] ?? instant.at;
+  return <SheetFigure {...props} instant={{ ...instant, at }} sheets={sheets} />;
 }
 
 export function ZonesPanel(props: PanelProps) {
@@ -42,20 +55,24 @@ const WIDE = {
   name: 32,
   sizes: [20, 18, 16, 14],
 };
-const NARROW: typeof WIDE = {
-  ground: { x: 0, y: 48, width: 358, height: 287 },
-  changes: { x: 0, y: 2, width: 358, height: 18 },
-  counted: { x: 0, y: 22, width: 175, height: 22 },
-  real: { x: 183, y: 22, width: 175, height: 22 },
-  gap: 8,
-  edge: 3,
-  title: 22,
-  part: 22,
-  name: 20,
-  sizes: [14, 12],
-};
 
-/** Words about pods change as soon as pods begin to come, and not after them. */
+function narrow(width: number): typeof WIDE {
+  const isRoomy = width >= 460;
+  return {
+    ground: { x: 0, y: 48, width, height: 287 },
+    changes: { x: 0, y: 2, width, height: 18 },
+    counted: { x: 0, y: 22, width: width / 2 - 4, height: 22 },
+    real: { x: width / 2 + 4, y: 22, width: width / 2 - 4, height: 22 },
+    gap: isRoomy ? 14 : 8,
+    edge: isRoomy ? 4 : 3,
+    title: 22,
+    part: 22,
+    name: 20,
+    sizes: isRoomy ? [15, 14, 12] : [14, 12],
+  };
+}
+
+/** All words change together, as soon as pods begin to come. */
 const span = [0.3, 1] as const;
 
 interface Setting extends SheetInput {
@@ -66,7 +83,7 @@ interface Setting extends SheetInput {
 
 function layout(input: SheetInput): Mark[] {
   const view = readZones(input.instant.objects);
-  const at = input.isNarrow ? NARROW : WIDE;
+  const at = input.isNarrow ? narrow((input.paper ?? PHONE).width) : WIDE;
   const setting = { ...input, view, at, say: texts[input.lang] };
   const isDrawn = ({ kind }: Part) => kind !== 'scheduler' || input.show.has('schedulers');
   const rows = Math.max(0, ...view.zones.map(({ parts }) => parts.filter(isDrawn).length));
@@ -92,7 +109,7 @@ function layout(input: SheetInput): Mark[] {
         ),
       ];
     }),
-  ];
+  ].map((mark) => ({ ...mark, span }));
 }
 
 function column(room: Area, i: number, count: number, gap: number): Area {
@@ -162,7 +179,6 @@ function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
       x: at[key].x - shift,
       key,
       look,
-      span,
       layer,
       is: { entity: key, label },
       words: ends(
@@ -323,7 +339,7 @@ function podMarks(
   place: Area,
 ): Mark[] {
   const { name, said, runs } = pod;
-  const split = 37;
+  const split = Math.max(37, place.width * 0.34);
   const [upper, lower] = isNarrow
     ? [
         { ...place, width: split },
@@ -346,7 +362,6 @@ function podMarks(
       key: `said ${key}`,
       look: isWrong && !isHidden && !isAside ? 'leaf denied' : 'leaf',
       layer: 'beliefs',
-      span,
       is: {
         entity: `said-${pod.node}-${name}`,
         label:
@@ -363,7 +378,6 @@ function podMarks(
       ...body,
       key,
       look: runs && !isHidden ? fill : 'vacant',
-      span,
       layer: 'pods',
       is: { entity: pod.id, label: `${name} ${isHidden ? say.doubt : runs ? say.runs : say.idle}` },
       words: centred(

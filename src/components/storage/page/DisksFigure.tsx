@@ -35,7 +35,14 @@ export const sheets: Sheets = {
     if (view?.kind !== 'disks') return [];
     const paper = isNarrow ? NARROW : WIDE;
     const rows = view.rows.slice(0, 4);
-    return layoutDisks({ ...view, rows }, { ...paper, show, say: texts[lang] }).marks;
+    const say = texts[lang];
+    const { marks, height } = layoutDisks({ ...view, rows }, { ...paper, show, say });
+    if (!marks.some(({ look }) => look === 'guard')) return marks;
+    // The panel has this in its hint.
+    const size = paper.type - 2;
+    const at = { x: 0, y: Math.min(height, paper.height - size), width: paper.width, height: size };
+    const words = [word(say.bars, 2, size / 2, size, 'quiet')];
+    return [...marks, mark('bars', 'plain', 'guards', at, say.bars, words)];
   },
 };
 
@@ -241,12 +248,13 @@ function sheet(thing: Thing, column: Column, at: Area, paper: Paper, isAsked = f
     new Map(Object.entries(say.states)).get(thing.status) ?? (thing.status || say.notYet);
   const hasAge =
     show.has('ages') && !isAsked && thing.status !== '' && (isDisk || column === 'pods');
-  const age = hasAge ? [say.old(say.span(thing.age))] : [];
+  const news = isAsked ? undefined : thing.news;
+  const age = news ? [say.news[news][0]] : hasAge ? [say.old(say.span(thing.age))] : [];
   const room = at.width - (isCramped(paper) ? 8 : type);
   const joined = [status, ...age].join(' · ');
   const facts = isCramped(paper)
     ? [status, ...age]
-    : [widthOf(joined, type * 0.85) > room ? status : joined];
+    : [!news && widthOf(joined, type * 0.85) > room ? status : joined];
   const holding = isDeleted(thing) ? thing.holds.map((hold) => releaseOf(hold, say)) : [];
   const isHeir = hasAge && show.has('heir');
   const tone = isAsked || holding.length > 0 || (isHeir && isDisk) ? 'strong own' : '';
@@ -263,7 +271,7 @@ function sheet(thing: Thing, column: Column, at: Area, paper: Paper, isAsked = f
         text,
         i + 1,
         isCramped(paper) ? type - 2 : type,
-        isWrong && i === 0 ? 'strong no' : tone,
+        (isWrong && i === 0) || (news && i === facts.length - 1) ? 'strong no' : tone,
       ),
     ),
   ];
@@ -278,7 +286,8 @@ function sheet(thing: Thing, column: Column, at: Area, paper: Paper, isAsked = f
         : isDisk
           ? 'leaf edited'
           : 'leaf';
-  const look = isDisk ? `${body} disk ${type < 18 ? 'fine' : ''}` : body;
+  const look =
+    (isDisk ? `${body} disk ${type < 18 ? 'fine' : ''}` : body) + (news ? ' denied' : '');
   return [
     mark(
       thing.id,

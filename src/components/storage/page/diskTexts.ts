@@ -4,14 +4,18 @@ import type { Hold, Thing } from '../diskScenery';
 
 export type DiskTexts = (typeof texts)['en'];
 
+/** What stands on a thing, and what its why begins with. */
+type News = Record<NonNullable<Thing['news']>, readonly [string, (name: string) => string]>;
+
 export function whyOf(
-  { cause, name, by = '', passed = {}, absent = '' }: Thing,
+  { cause, name, by = '', passed = {}, absent = '', news }: Thing,
   say: DiskTexts,
 ): string {
   const list = Object.entries(passed).map(([why, count]) =>
     say.counted(count, say.unfit[why as Unfit]),
   );
   return (
+    (news ? `${say.news[news][1](name)} ` : '') +
     sayer(say.causes)(cause, { name, by }) +
     (list.length > 0 ? say.passed(list.join(', ')) : '') +
     (absent && say.absent(absent))
@@ -32,6 +36,15 @@ export const texts = {
     deleted: 'you delete it',
     guess: 'The next step tells.',
     finalizer: 'finalizer',
+    bars: 'A grey bar is a finalizer: it delays a deletion.',
+    news: {
+      off: ['off', (name: string) => `The machine of ${name} is off.`],
+      silent: ['silent', (name: string) => `${name} is silent.`],
+      fresh: [
+        'new, empty',
+        () => 'It was made empty: an earlier claim of this name had another disk.',
+      ],
+    } as News,
     add: 'Add a volume',
     adds: 'Applies a PersistentVolume for this claim: a folder of the node (hostPath).',
     find: 'Find by name',
@@ -93,7 +106,7 @@ export const texts = {
       attachFails: 'The driver {{by}} could not attach the disk to {{name}}.',
       detachFails: 'The driver {{by}} could not take the disk off {{name}}.',
       stranded:
-        '{{name}} is silent and cannot give the disk back. It is taken by force 6 minutes after its pod there is gone.',
+        'So the disk is not given back. It is taken by force 6 minutes after its pod there is gone.',
       listed:
         'The controller-manager itself has attached the disk to {{name}}. Only the node’s status records that.',
       direct:
@@ -150,6 +163,15 @@ export const texts = {
     deleted: '삭제 요청',
     guess: '다음 단계에서 알려 줘요.',
     finalizer: '파이널라이저',
+    bars: '회색 막대는 삭제를 늦추는 파이널라이저예요.',
+    news: {
+      off: ['꺼짐', (name: string) => `${name} 머신이 꺼져 있어요.`],
+      silent: ['조용함', (name: string) => `${name} 노드가 조용해요.`],
+      fresh: [
+        '새 빈 디스크',
+        () => '빈 채로 새로 만들었어요. 이름이 같던 옛 클레임의 디스크가 아니에요.',
+      ],
+    } as News,
     add: '볼륨 추가',
     adds: '이 클레임 몫의 PersistentVolume을 적용해요. 노드의 폴더(hostPath)예요.',
     find: '이름으로 찾기',
@@ -209,8 +231,7 @@ export const texts = {
       detaching: '{{by}} 드라이버에게 디스크를 {{name}} 노드에서 떼어 달라고 했어요.',
       attachFails: '{{by}} 드라이버가 디스크를 {{name}} 노드에 붙이지 못했어요.',
       detachFails: '{{by}} 드라이버가 디스크를 {{name}} 노드에서 떼지 못했어요.',
-      stranded:
-        '{{name}} 노드가 조용해서 디스크를 돌려주지 못해요. 그곳의 파드가 사라지고 6분 뒤에 강제로 떼요.',
+      stranded: '그래서 디스크를 돌려주지 못해요. 그곳의 파드가 사라지고 6분 뒤에 강제로 떼요.',
       listed:
         'controller-manager가 직접 디스크를 {{name}} 노드에 붙였어요. 노드의 status에만 적혀 있어요.',
       direct: '{{name}}의 kubelet이 이 볼륨을 마운트했어요. VolumeAttachment는 없어요.',
