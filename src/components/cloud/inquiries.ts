@@ -308,7 +308,7 @@ function talkOf({ history, step, at }: Moment, ware: Ware) {
     (one) =>
       isRefused(one) ||
       one.answer?.said === 'true' ||
-      (one.call !== 'ListRoutes' && one.call !== 'InstanceShutdown'),
+      (!one.call.startsWith('List') && one.call !== 'InstanceShutdown'),
   );
   const last = telling && at - (telling.answer?.at ?? telling.at) < STANDS ? telling : talks.at(-1);
   return { last: last ?? null, calls: talks.length, refused: talks.filter(isRefused).length };

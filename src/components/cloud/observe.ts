@@ -44,5 +44,5 @@ export function describeCloud(event: SimEvent): Described {
   const { type, label, reject } = words;
   if (kind === 'dropped') return { ...told, shape: 'error', label: `${label} was lost` };
   const shape = reject ? 'error' : type === 'CloudCall' ? 'request' : 'response';
-  return { ...told, shape, label, visible: reject || !label.startsWith('ListRoutes') };
+  return { ...told, shape, label, visible: reject || !label.startsWith('List') };
 }

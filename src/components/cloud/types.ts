@@ -123,6 +123,7 @@ export interface Calls {
   EnsureLoadBalancerDeleted: [Pick<LoadBalancer, 'name' | 'service'>, null];
   CreateVolume: [Omit<Volume, 'attachedTo'>, Volume];
   DeleteVolume: [Named, null];
+  ListVolumes: [object, readonly Volume[]];
   ControllerPublishVolume: [Attaching, null];
   ControllerUnpublishVolume: [Attaching, null];
 }
@@ -136,7 +137,7 @@ export function wareOf(call: CallName): Ware {
 
 interface Topic {
   readonly call: CallName;
-  /** A node, the key of a Service, or a volume; '' = all routes. */
+  /** A node, the key of a Service, or a volume; '' = all routes or volumes. */
   readonly about: string;
 }
 

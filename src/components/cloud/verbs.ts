@@ -17,7 +17,7 @@ const DEEDS = { stop: ['Stop', '정지'], start: ['Start', '시작'], delete: ['
 const machine = verb('machine', {
   on: 'cloud',
   about:
-    "The provider is told to `stop`, `start` or `delete` a node's machine; `start` makes one if there is none.",
+    "A node's machine is made to `stop` or `start`, or the provider is told to `delete` it; `start` makes one if there is none.",
   example: { target: 'node-a', to: 'delete' },
   fields: { target: name, to: oneOf(['stop', 'start', 'delete']) },
   refuses: ({ target }, _lab, kube) =>

@@ -322,3 +322,22 @@ test.each(SEEDS)(
     expect(holders(cluster).filter(Boolean)).toEqual([]);
   },
 );
+
+test('a disk that has come off with its machine is attached to the new one within a minute', () => {
+  const cluster = boot('csi');
+  claim(cluster);
+  const spec = {
+    ...on('node-a'),
+    containers: [{ name: 'c', image: 'nginx:1' }],
+    volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }],
+  };
+  cluster.create(`${HERE}/pods`, { metadata: { name: 'p' }, spec });
+  const holder = () => cluster.stateOf<ProviderState>(PROVIDER).volumes[0]?.attachedTo;
+  cluster.untilTrue(() => holder() === 'node-a');
+  cluster.for(1);
+  cluster.act({ do: 'machine', target: 'node-a', to: 'delete' });
+  cluster.for(5);
+  expect(holder()).toBe('');
+  cluster.act({ do: 'machine', target: 'node-a', to: 'start' });
+  cluster.untilTrue(() => holder() === 'node-a', 65);
+});

@@ -137,6 +137,18 @@ const AILMENTS: Readonly<Record<string, Ailment>> = {
     within: 16,
   },
   endpoints: { objects: [service], has: ['services/endpoints/default/web'] },
+  'endpointslice-mirroring': {
+    objects: [
+      core('Service', { ports: [{ port: 80 }] }),
+      object(
+        'v1',
+        'Endpoints',
+        {},
+        { subsets: [{ addresses: [{ ip: '192.0.2.1' }], ports: [{ port: 80 }] }] },
+      ),
+    ],
+    has: ['endpointslices/default/web'],
+  },
   endpointslice: { objects: [service], has: ['endpointslices/default/web'] },
   resourcequota: { objects: [quota], has: ['resourcequotas/', 'status.used'] },
   'persistentvolume-binder': {
@@ -180,7 +192,8 @@ function heals(cluster: KubeCluster, { objects, deleted, has, lacks, within = 1 
 test.each(CONTROLLERS.map(({ name }) => name))(
   'without the %s something stays as it is',
   (name) => {
-    const ailment = AILMENTS[name.replace(/-controller$/, '')] ?? expect.fail('what does it heal?');
+    const ailment =
+      AILMENTS[name.replace(/-controller$/, '')] ?? expect.fail('say in AILMENTS what it heals');
     const without = healthy.fork();
     without.act({ do: 'flags', target: 'controller-manager', set: { controllers: `-${name},*` } });
     without.for(1.5);

@@ -379,7 +379,7 @@ function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
   if (last === null) return null;
   const { call, about, answer, isLost } = last;
   const age = at - (answer?.at ?? last.at);
-  if (!show.has('calls') && (age > NEWS || call === 'ListRoutes')) return null;
+  if (!show.has('calls') && (age > NEWS || call.startsWith('List'))) return null;
   const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
   const [out, back] = [isLost ? 0.6 : 1, answer ? 1 : 0];
   const isPast = show.has('calls') && answer !== null && age > FRESH;

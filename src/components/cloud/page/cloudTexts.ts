@@ -105,6 +105,7 @@ const en = {
     CreateVolume: 'Make a disk for a claim.',
     DeleteVolume: 'Delete this disk.',
     ControllerPublishVolume: 'Attach this disk to a machine.',
+    ListVolumes: 'Which disks are on which machines? Asked each minute.',
     ControllerUnpublishVolume: 'Take this disk off its machine.',
   } satisfies Record<CallName, string>,
   states: {
@@ -300,6 +301,7 @@ const ko: Words = {
     CreateVolume: '클레임이 쓸 디스크를 만들어 주세요.',
     DeleteVolume: '이 디스크를 지워 주세요.',
     ControllerPublishVolume: '이 디스크를 머신에 붙여 주세요.',
+    ListVolumes: '어느 디스크가 어느 머신에 붙어 있나요? 1분마다 물어요.',
     ControllerUnpublishVolume: '이 디스크를 머신에서 떼 주세요.',
   },
   states: {

@@ -1,3 +1,4 @@
+import { broken } from '../../../kernel/assert';
 import type { Body, Component, EntityId, EventId } from '../../../kernel/types';
 import { note, type Turn, wake } from '../../../kube/daemon';
 import { askParty, type Sync } from '../../controllers/sim/machinery/syncing';
@@ -44,6 +45,10 @@ interface Work extends Body {
   readonly arrival: EventId;
 }
 
+interface NewTerms extends Body {
+  readonly terms: Partial<Terms>;
+}
+
 export const provider: Component<ProviderState> = {
   react(state, event) {
     const turn: ProviderTurn = { now: event.at, event, self: event.to, state, effects: [] };
@@ -52,7 +57,8 @@ export const provider: Component<ProviderState> = {
     else if (body.type === 'WORK') answer(turn, body as Work);
     else if (body.type === 'POWER') power(turn, body as Powered);
     else if (body.type === 'DELETE') scrap(turn, (body as Powered).machine);
-    else if ('terms' in body) changeTerms(turn, body.terms as Partial<Terms>);
+    else if (body.type === 'TERMS') changeTerms(turn, (body as NewTerms).terms);
+    else if (event.kind === 'action') broken(`the provider knows ${body.type}`);
     return [turn.state, turn.effects];
   },
 };
@@ -174,6 +180,7 @@ const UNSEEN: { readonly [C in CallName]?: Calls[C][1] | Refusal } = {
   InstanceShutdown: NO_INSTANCE,
   InstanceMetadata: NO_INSTANCE,
   ListRoutes: [],
+  ListVolumes: [],
   GetLoadBalancer: false,
 };
 
@@ -255,6 +262,7 @@ const RULES: {
   EnsureLoadBalancerDeleted: (turn, { name }) =>
     set(turn, { loadBalancers: turn.state.loadBalancers.filter((one) => one.name !== name) }),
 
+  ListVolumes: ({ state }) => state.volumes,
   CreateVolume(turn, wanted) {
     const { volumes } = turn.state;
     const settled = named(volumes, wanted.name) ?? overQuota(turn, 'volumes');

@@ -1,16 +1,19 @@
 import type { CSINode, VolumeAttachment } from '../../../kube/storage';
 import { timestamp } from '../../../kube/time';
+import { askCloud } from '../../cloud/sim/provider';
 import { known } from '../../controllers/sim/machinery/caches';
 import {
   ask,
   controller,
   fail,
   must,
+  ROUND,
   type Sync,
   type SyncContext,
 } from '../../controllers/sim/machinery/syncing';
 import { PROVISIONERS } from '../types';
 import {
+  ATTACHMENTS,
   amending,
   attachmentAt,
   attachmentsOf,
@@ -28,12 +31,16 @@ const FINALIZER = `external-attacher/${DRIVER.replaceAll('.', '-')}`;
 /** What the machine is called, for the day when its Node has gone. */
 const NODE_ID = 'csi.alpha.kubernetes.io/node-id';
 const VOLUME = 'persistentvolume/';
+/** Before the name of an attachment whose status is not to be believed. */
+const FORCED = 'forced/';
 
 /** Carries out what VolumeAttachments ask of the driver, and knows no pods (external-attacher, csi_handler.go). */
 export const attacher = controller<null>({
   name: 'csi-attacher',
   workers: 10,
   ...RETRYING,
+  // --reconcile-sync.
+  period: 60_000_000,
   memory: null,
   hears: {
     persistentvolumes: ({ object: { metadata } }, desk) => {
@@ -52,10 +59,31 @@ export const attacher = controller<null>({
     )
       desk.queue(metadata.name);
   },
-  sync: (job) => (job.key.startsWith(VOLUME) ? syncVolume(job) : syncAttachment(job)),
+  sync(job) {
+    if (job.key === ROUND) return reconcile(job);
+    return job.key.startsWith(VOLUME) ? syncVolume(job) : syncAttachment(job);
+  },
 });
 
 type Job = SyncContext<null>;
+
+/** A disk may have left its machine without anybody's word, as when that was deleted: it is attached again (ReconcileVA). */
+function* reconcile(job: Job): Sync {
+  const all = [
+    ...(job.caches.informers[ATTACHMENTS]?.objects.values() ?? []),
+  ] as VolumeAttachment[];
+  const believed = all.filter(
+    ({ metadata, spec, status }) =>
+      spec.attacher === DRIVER && status?.attached && !metadata.deletionTimestamp,
+  );
+  if (believed.length === 0) return;
+  const { error, body: disks } = yield* askCloud('ListVolumes', {});
+  for (const { metadata, spec } of error === '' ? believed : []) {
+    const volume = known(job.caches, 'persistentvolumes', spec.source.persistentVolumeName ?? '');
+    const disk = disks.find(({ name }) => name === volume?.spec.csi?.volumeHandle);
+    if (disk?.attachedTo !== metadata.annotations?.[NODE_ID]) job.queue(FORCED + metadata.name);
+  }
+}
 
 function* syncVolume({ caches, key }: Job): Sync {
   const volume = known(caches, 'persistentvolumes', key.slice(VOLUME.length));
@@ -64,10 +92,11 @@ function* syncVolume({ caches, key }: Job): Sync {
 }
 
 function* syncAttachment(job: Job): Sync {
-  const attachment = attachmentAt(job.caches, job.key);
+  const attachment = attachmentAt(job.caches, job.key.replace(FORCED, ''));
   if (attachment?.spec.attacher !== DRIVER) return;
   const deed = attachment.metadata.deletionTimestamp ? 'detach' : 'attach';
-  if (deed === 'attach' ? attachment.status?.attached : !isHeld(attachment, FINALIZER)) return;
+  const isAttached = attachment.status?.attached && !job.key.startsWith(FORCED);
+  if (deed === 'attach' ? isAttached : !isHeld(attachment, FINALIZER)) return;
   const message = yield* carryOut(job, attachment, deed);
   const error = message === '' ? null : { time: timestamp(job.epoch, job.now), message };
   const status = {
