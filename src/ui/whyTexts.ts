@@ -131,9 +131,13 @@ const en: WhyTexts = {
     podNotReady: () => 'Not all of its containers are ready.',
     podBehindGate: () =>
       'Its containers are ready. Whoever has given it a readiness gate has not opened that.',
+    podDoubted: (v) =>
+      `It runs well. But ${v.node} is not ready for the node controller, which therefore calls its pods not ready.`,
     podUntold: () => 'It is ready. The API server has not heard of that yet.',
     objectMade: (v) => `${v.who} has made ${v.what}.`,
     objectEnds: (v) => `${v.who} has deleted ${v.what}. It still gets time to end.`,
+    objectEmptied: (v) =>
+      `${v.who} has deleted ${v.what}. It stays until what belongs to it has gone.`,
     objectHeld: (v) =>
       `${v.who} has deleted ${v.what}. It stays until its finalizers are taken off: ${v.finalizers}.`,
     objectUnconfirmed: (v) =>
@@ -298,10 +302,14 @@ const ko: WhyTexts = {
     podStarts: (v) => `${p(v.node, '이/가')} 컨테이너를 시작해요.`,
     podNotReady: () => '아직 준비되지 않은 컨테이너가 있어요.',
     podBehindGate: () => '컨테이너는 준비됐어요. 준비 게이트를 단 쪽이 아직 열어 주지 않았어요.',
+    podDoubted: (v) =>
+      `파드는 잘 돌아요. 하지만 노드 컨트롤러가 ${v.node} 노드를 준비되지 않았다고 보고, 그 파드들도 그렇게 적었어요.`,
     podUntold: () => '준비됐어요. API 서버가 아직 그 소식을 듣지 못했어요.',
     objectMade: (v) => `${p(v.who, '이/가')} ${p(v.what, '을/를')} 만들었어요.`,
     objectEnds: (v) =>
       `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 남아 있어요.`,
+    objectEmptied: (v) =>
+      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 딸린 것이 모두 사라질 때까지 남아요.`,
     objectHeld: (v) =>
       `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 파이널라이저가 떨어질 때까지 남아요: ${v.finalizers}.`,
     objectUnconfirmed: (v) =>

@@ -1,11 +1,14 @@
 import type { EntityId, EventId } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
+import { selects } from '../../kube/labelSelectors';
 import { sinceStart } from '../../kube/time';
-import type { Condition, KubeEvent, KubeObject, Pod } from '../../kube/types';
+import type { Condition, KubeEvent, KubeObject, Pod, PodDisruptionBudget } from '../../kube/types';
 import type { Answers, ClusterWorld, Moment, Past } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { newest } from '../etcd/mvcc/keys';
 import { type Explanation, explanation, type Reason as ReasonOf, short } from '../explanation';
+import { isRunning } from '../kubelet/sim/containerd';
+import type { KubeletState } from '../kubelet/types';
 import { labelOfRequest } from '../kubeTalk';
 import { lastNoted } from '../noted';
 import { type Change, changesOf, decisionOf } from './apiChanges';
@@ -21,7 +24,13 @@ import { agesAt } from './sim/table';
 import type { AuditEvent } from './types';
 
 /** Who has made an object, and who ends it. */
-type Sentence = 'objectMade' | 'objectEnds' | 'objectHeld' | 'objectUnconfirmed' | 'objectGone';
+type Sentence =
+  | 'objectMade'
+  | 'objectEnds'
+  | 'objectHeld'
+  | 'objectEmptied'
+  | 'objectUnconfirmed'
+  | 'objectGone';
 type ReasonCode = 'wantedIt' | 'endsIt' | 'terminating' | 'terminated' | 'forgotten';
 type Why = Explanation<Sentence, ReasonCode>;
 type Reason = ReasonOf<ReasonCode>;
@@ -37,6 +46,8 @@ export interface ObjectAnswer {
   readonly conditions: readonly Condition[];
   /** The newest last. */
   readonly events: readonly SaidEvent[];
+  /** Of a budget: others that select one of its pods. Of a pod: other nodes on which one of its name runs. */
+  readonly rivals: readonly string[];
 }
 
 /** An Event of the API: what a component has said about an object. */
@@ -97,7 +108,33 @@ function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAn
     // The status of a custom object may have any shape.
     conditions: kind.custom ? [] : conditionsOf(object),
     events: eventsAbout(moment, kind, plain, kube.epoch),
+    rivals: object === null || kind.custom ? [] : rivalsOf(moment, object),
   };
+}
+
+function rivalsOf({ world, at }: Moment, { kind, metadata, ...rest }: KubeObject): string[] {
+  if (kind === 'Pod')
+    return [...world.entities].flatMap(([id, { state }]) => {
+      const { machine } = (id.startsWith('kubelet/') ? state : {}) as Partial<KubeletState>;
+      const hasTwin = [...(machine?.offSince === null ? machine.pods : [])].some(
+        ([uid, { name, namespace, containers }]) =>
+          uid !== metadata.uid &&
+          name === metadata.name &&
+          namespace === metadata.namespace &&
+          containers.some((one) => isRunning(one, at)),
+      );
+      return hasTwin ? short(id) : [];
+    });
+  if (kind !== 'PodDisruptionBudget') return [];
+  const near = storedObjects(newestStore(membersIn(world))).filter(
+    (one) => one.metadata.namespace === metadata.namespace && one.metadata.uid !== metadata.uid,
+  );
+  const takes = (budget: object, pod: KubeObject) =>
+    selects((budget as PodDisruptionBudget).spec.selector, pod.metadata.labels);
+  const pods = near.filter((one) => one.kind === 'Pod' && takes(rest, one));
+  return near
+    .filter((one) => one.kind === kind && pods.some((pod) => takes(one, pod)))
+    .map((one) => one.metadata.name);
 }
 
 /** An answer of an API server. */
@@ -288,6 +325,7 @@ function delayOf({ kind, metadata }: KubeObject, now: number): Sentence {
   const { deletionTimestamp = '', deletionGracePeriodSeconds: grace = 0, finalizers } = metadata;
   if (kind === 'Pod' && grace > 0)
     return sinceStart(0, deletionTimestamp) + CONFIRMING < now ? 'objectUnconfirmed' : 'objectEnds';
+  if (kind === 'Namespace' || finalizers?.join() === 'foregroundDeletion') return 'objectEmptied';
   return finalizers?.length ? 'objectHeld' : 'objectEnds';
 }
 

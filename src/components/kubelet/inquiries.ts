@@ -1,4 +1,4 @@
-import type { ContainerStatus, Pod } from '../../kube/types';
+import type { ContainerStatus, Node, Pod } from '../../kube/types';
 import { isTrue, storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
@@ -17,6 +17,7 @@ type Sentence =
   | 'podStarts'
   | 'podNotReady'
   | 'podBehindGate'
+  | 'podDoubted'
   | 'podUntold';
 type ReasonCode = 'saidLast' | 'containerWaits' | 'containerEnded' | 'probeFails' | 'probeAwaited';
 type Why = Explanation<Sentence, ReasonCode>;
@@ -52,6 +53,12 @@ function explainReadiness(moment: Moment, key: string): Why | null {
   if (kubelet.status !== 'running') return explanation('podUntended', values);
   const worker = kubelet.workers.get(pod.metadata.uid);
   if (worker === undefined) return explanation('podUnheard', values);
+  const host = stored.find(({ kind, metadata }) => kind === 'Node' && metadata.name === node);
+  if (
+    isTrue(worker.status.conditions, 'Ready') &&
+    !isTrue((host as Node | undefined)?.status.conditions, 'Ready')
+  )
+    return explanation('podDoubted', values);
   const told = saidLast(moment, node, pod.metadata.name);
   const container = worker.round?.container ?? '';
   const image = pod.spec.containers.find(({ name }) => name === container)?.image ?? container;

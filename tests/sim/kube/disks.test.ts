@@ -324,20 +324,24 @@ test.each(SEEDS)(
 );
 
 test('a disk that has come off with its machine is attached to the new one within a minute', () => {
-  const cluster = boot('csi');
-  claim(cluster);
-  const spec = {
-    ...on('node-a'),
-    containers: [{ name: 'c', image: 'nginx:1' }],
-    volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }],
-  };
-  cluster.create(`${HERE}/pods`, { metadata: { name: 'p' }, spec });
-  const holder = () => cluster.stateOf<ProviderState>(PROVIDER).volumes[0]?.attachedTo;
-  cluster.untilTrue(() => holder() === 'node-a');
-  cluster.for(1);
+  const cluster = used('csi');
   cluster.act({ do: 'machine', target: 'node-a', to: 'delete' });
   cluster.for(5);
-  expect(holder()).toBe('');
+  expect(holders(cluster)).toEqual(['']);
   cluster.act({ do: 'machine', target: 'node-a', to: 'start' });
-  cluster.untilTrue(() => holder() === 'node-a', 65);
+  cluster.for(62);
+  expect(holders(cluster)).toEqual(['node-a']);
+});
+
+test('the six minutes begin when the pod has gone, not with its Node', () => {
+  const cluster = used('csi');
+  crash(cluster, 'node-a');
+  cluster.ask('DELETE', '/api/v1/nodes/node-a');
+  cluster.untilTrue(() => running(cluster).length === 0, 90);
+  const since = cluster.now;
+  crash(cluster, 'scheduler');
+  cluster.until(since + 358);
+  expect(holders(cluster)).toEqual(['node-a']);
+  cluster.for(12);
+  expect(holders(cluster)).toEqual(['']);
 });

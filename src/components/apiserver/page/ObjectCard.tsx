@@ -1,5 +1,12 @@
 import { claimsOf } from '../../../kube/storage';
-import type { ContainerStatus, KubeObject, Pod, PodDisruptionBudget } from '../../../kube/types';
+import type {
+  Condition,
+  ContainerStatus,
+  KubeObject,
+  Node,
+  Pod,
+  PodDisruptionBudget,
+} from '../../../kube/types';
 import { select } from '../../../store/store';
 import { useIsStill, useObject } from '../../../ui/asking';
 import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
@@ -60,7 +67,7 @@ export default function ObjectCard({ id }: { id: string }) {
       {WORKLOAD.test(id) && <WhyShort id={id} />}
       {hasDisk(object) && <WhyDisk id={id} />}
       {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
-      {object !== null && <Verdict object={object} words={words} />}
+      <Verdict answer={answer} words={words} />
       <Whys id={id} object={object} words={words} />
       {object !== null && <Unmodelled object={object} />}
       {object !== null && <Facts answer={answer} words={words} />}
@@ -107,38 +114,59 @@ function hasDisk(object: KubeObject | null): boolean {
     : /^(Persistent)?Volume/.test(object?.kind ?? '');
 }
 
-/** What a budget, an autoscaler or a node holds up, by its own status. */
-function Verdict({ object, words: { verdicts } }: { object: KubeObject; words: ObjectTexts }) {
-  const { kind, status } = object as KubeObject & Pick<Partial<PodDisruptionBudget>, 'status'>;
-  const lacking = status?.conditions?.find(
-    (one) => DECISIVE[kind]?.includes(one.type) && one.status !== 'True',
-  );
-  function sentence(): string {
-    if (kind === 'PodDisruptionBudget' && status !== undefined) {
-      if (lacking?.reason === 'SyncFailed') return verdicts.uncounted;
-      const { disruptionsAllowed: allowed, currentHealthy, desiredHealthy } = status;
-      return `${verdicts.healthy(currentHealthy, desiredHealthy)} ${verdicts.allows(allowed)}`;
-    }
-    if (lacking === undefined) return '';
-    if (kind !== 'Node') return verdicts.idle;
-    return lacking.status === 'Unknown' ? verdicts.silent : verdicts.unready;
-  }
+/** What an object holds up or endangers, with its own words for it. */
+function Verdict({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) {
+  const [sentence, said] = verdictOn(answer, words.verdicts);
   return (
-    sentence() !== '' && (
+    sentence !== undefined && (
       <section data-verdict>
-        <p>{sentence()}</p>
-        {lacking?.message && <code lang="en">{lacking.message}</code>}
+        <p>{sentence}</p>
+        {said?.message && <code lang="en">{said.message}</code>}
       </section>
     )
   );
 }
 
-/** Conditions without which an object of that kind holds something up. */
-const DECISIVE: Readonly<Record<string, readonly string[]>> = {
-  PodDisruptionBudget: ['DisruptionAllowed'],
-  HorizontalPodAutoscaler: ['AbleToScale', 'ScalingActive'],
-  Node: ['Ready'],
-};
+export function verdictOn(
+  { object, conditions, rivals }: ObjectAnswer,
+  say: ObjectTexts['verdicts'],
+): readonly [sentence?: string, said?: Condition] {
+  const when = (type: string, status: string, sentence: string) => {
+    const said = conditions.find((one) => one.type === type && one.status === status);
+    return said && ([sentence, said] as const);
+  };
+  switch (object?.kind) {
+    case 'Pod':
+      return rivals.length > 0 ? [say.twin(rivals.join(', '))] : [];
+    case 'PodDisruptionBudget': {
+      const { status } = object as PodDisruptionBudget;
+      const failed = conditions.find(({ reason }) => reason === 'SyncFailed');
+      if (rivals.length > 0) return [say.overlaps(rivals.join(', '))];
+      if (failed) return [say.uncounted, failed];
+      if (!status?.expectedPods) return [say.empty];
+      const { disruptionsAllowed, currentHealthy, desiredHealthy } = status;
+      return [`${say.healthy(currentHealthy, desiredHealthy)} ${say.allows(disruptionsAllowed)}`];
+    }
+    case 'HorizontalPodAutoscaler':
+      return (
+        when('AbleToScale', 'False', say.idle) ??
+        when('ScalingActive', 'False', say.idle) ??
+        when('ScalingLimited', 'True', say.limited) ??
+        []
+      );
+    case 'Node': {
+      const isOff = (object as Node).spec?.taints?.some(({ key }) => key.endsWith('/shutdown'));
+      return (
+        when('Ready', 'Unknown', isOff ? say.off : say.silent) ??
+        when('Ready', 'False', say.unready) ??
+        when('NetworkUnavailable', 'True', say.routeless) ??
+        []
+      );
+    }
+    default:
+      return [];
+  }
+}
 
 /** Each of them is there only where it has something to tell. */
 function Whys(props: { id: string; object: KubeObject | null; words: ObjectTexts }) {

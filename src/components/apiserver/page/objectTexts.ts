@@ -15,7 +15,15 @@ export const texts = {
       allows: (count: number): string =>
         count === 0
           ? 'So no healthy pod may be evicted, and a drain waits until there is one more.'
-          : `So ${count} may be evicted, but never one that a second budget selects as well.`,
+          : `So ${count} may be evicted.`,
+      empty: 'It expects no pod, so it protects none. Does its selector fit?',
+      overlaps: (others: string) =>
+        `${others} selects some of the same pods. Their eviction fails, whatever either budget allows.`,
+      twin: (nodes: string) =>
+        `An older pod of this name still runs on ${nodes}, whose kubelet has not heard of its deletion.`,
+      limited: 'It would choose another size, but is held back:',
+      off: 'The provider reports its machine as shut down. So the taint out-of-service can safely free its pods and disks.',
+      routeless: 'No route leads to its pods, so it gets no new ones.',
       uncounted: 'It cannot tell how many pods there should be, so it allows no eviction.',
       idle: 'It does not scale now, and says why:',
       silent:
@@ -44,7 +52,15 @@ export const texts = {
       allows: (count: number) =>
         count === 0
           ? '그래서 정상인 파드는 축출할 수 없고, 하나 더 생길 때까지 drain이 기다려요.'
-          : `그래서 ${count}개를 축출할 수 있어요. 다른 예산에도 걸린 파드는 축출할 수 없어요.`,
+          : `그래서 ${count}개를 축출할 수 있어요.`,
+      empty: '기대하는 파드가 없어서 아무것도 지키지 않아요. 셀렉터가 맞나요?',
+      overlaps: (others: string) =>
+        `${others} 예산도 같은 파드를 골라요. 어느 쪽이 허용하든 그 파드의 축출은 실패해요.`,
+      twin: (nodes: string) =>
+        `같은 이름의 옛 파드가 ${nodes}에서 아직 돌아요. 그 kubelet은 삭제 소식을 못 들었어요.`,
+      limited: '다른 크기를 원하지만 한도에 걸려 있어요.',
+      off: '업체에 따르면 머신이 꺼져 있어요. 그러니 out-of-service 테인트로 파드와 디스크를 풀어도 안전해요.',
+      routeless: '파드로 가는 경로가 없어서 새 파드가 오지 않아요.',
       uncounted: '파드가 몇 개여야 하는지 알 수 없어서 축출을 허용하지 않아요.',
       idle: '지금은 크기를 조절하지 않아요. 이유는 이래요.',
       silent:

@@ -81,7 +81,8 @@ export const texts = {
     causes: {
       unconfirmed:
         'pod {{name}} is deleted, but {{node}} is silent and confirms no end: its place stays taken until that node answers again, is deleted or is tainted out-of-service',
-      nodeSilent: 'pod {{name}} is on {{node}}, whose kubelet does not report it ready',
+      nodeSilent:
+        'pod {{name}} is on {{node}}, which is silent or not ready; the view “Heartbeats” says when it is evicted, or why not',
       claimMissing: 'pod {{name}} needs the claim {{by}}, which does not exist',
       claimUnbound: 'pod {{name}} waits for its claim {{by}}, which has no volume',
       unschedulable: 'no node can take pod {{name}}',
@@ -240,7 +241,8 @@ export const texts = {
     causes: {
       unconfirmed:
         '{{name}} 파드는 지워졌지만 {{node}} 노드가 조용해서 끝났다는 확인이 없어요. 노드가 다시 답하거나, 지워지거나, out-of-service 테인트를 받을 때까지 자리가 비지 않아요',
-      nodeSilent: '{{name}} 파드가 있는 {{node}} 노드에서 준비됐다는 보고가 오지 않아요',
+      nodeSilent:
+        '{{name}} 파드가 있는 {{node}} 노드가 조용하거나 준비되지 않았어요. 언제 축출되는지, 왜 안 되는지는 “생존 신호” 보기에 나와요',
       claimMissing: '{{name}} 파드에 필요한 {{by}} 클레임이 없어요',
       claimUnbound: '{{name}} 파드가 기다리는 {{by}} 클레임에 볼륨이 없어요',
       unschedulable: '{{name}} 파드를 받을 수 있는 노드가 없어요',

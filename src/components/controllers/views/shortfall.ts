@@ -115,10 +115,7 @@ export interface Scope extends Family {
 
 export function shortfallOf(scope: Scope, owner: Counted): Shortfall {
   if (owner.metadata.deletionTimestamp !== undefined)
-    return found(
-      'deleted',
-      witness(owner, ({ metadata }) => (metadata.finalizers ?? []).join(', ')),
-    );
+    return above(found('deleted', finalized(owner)), holdersOf(scope, owner));
   switch (owner.kind) {
     case 'Deployment':
       return ofDeployment(scope, owner as Deployment);
@@ -131,6 +128,18 @@ export function shortfallOf(scope: Scope, owner: Counted): Shortfall {
     default:
       return ofSet(scope, owner);
   }
+}
+
+function finalized(object: KubeObject): Witness {
+  return witness(object, ({ metadata }) => (metadata.finalizers ?? []).join(', '));
+}
+
+/** An owner that is deleted in the foreground waits for what it owns: down to the one that waits for somebody else. */
+function holdersOf(scope: Scope, owner: KubeObject): Witness[] {
+  if (!owner.metadata.finalizers?.includes('foregroundDeletion')) return [];
+  const own = ['ReplicaSet', 'Job', 'Pod'].flatMap((kind) => scope.childrenOf(owner, kind));
+  const next = own.find(({ metadata }) => metadata.finalizers?.length) ?? own[0];
+  return next === undefined ? [] : [finalized(next), ...holdersOf(scope, next)];
 }
 
 function ofDeployment(scope: Scope, deployment: Deployment): Shortfall {
@@ -170,8 +179,7 @@ function ofSet(scope: Scope, set: Counted): Shortfall {
   // Only these wait until a pod's place is free.
   const hasPlaces = set.kind === 'DaemonSet' || set.kind === 'StatefulSet';
   const trouble =
-    (isShort ? unmade(scope, set) : null) ??
-    ofPods(scope, set, isShort && hasPlaces ? pods : active);
+    (isShort ? unmade(scope, set) : null) ?? ofPods(scope, set, hasPlaces ? pods : active);
   if (trouble !== null) return trouble;
   const { metadata, spec, status } = set;
   if (
@@ -404,9 +412,7 @@ function ofPod(scope: Scope, pod: Pod): Shortfall {
       node ? [conditional(node, 'Ready')] : [],
     );
   if (!isActive(pod))
-    return told('ending', last(/^Killing/), ({ metadata }) =>
-      (metadata.finalizers ?? []).join(', '),
-    );
+    return told('ending', last(/^Killing/), finalized(pod).says as (one: Pod) => string);
   if (nodeName === '') return ofUnplaced(scope, pod);
   if (isReady(pod)) return told('warming');
   const waits = waitingOf(pod);
@@ -504,9 +510,10 @@ function ofUnplaced(scope: Scope, pod: Pod): Shortfall {
         ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
         : /volume/i.test(verdict.message ?? '');
     if (claim.status?.phase === 'Bound' || !isBlamed) continue;
-    return above(found('claimUnbound', own, { by }), [
-      { ...witness(claim), event: scope.eventsOf(claim).at(-1) },
-    ]);
+    // A refusal is followed by the next "Provisioning", which says nothing.
+    const events = scope.eventsOf(claim);
+    const event = events.findLast(({ reason }) => reason === 'ProvisioningFailed') ?? events.at(-1);
+    return above(found('claimUnbound', own, { by }), [{ ...witness(claim), event }]);
   }
   const isRefused = verdict?.status === 'False' && verdict.reason !== 'SchedulingGated';
   return found(isRefused ? 'unschedulable' : 'unjudged', own, { by: pod.spec.schedulerName ?? '' });

@@ -3,6 +3,8 @@ import { type ApiRequest, type ApiResponse, type ApiWatch, keyOf } from '../../.
 import { isLeading } from '../../../kube/client/leaderElection';
 import type { KubeList, KubeObject, Node, Pod } from '../../../kube/types';
 import type { Moment } from '../../contract';
+import { isRunning } from '../../kubelet/sim/containerd';
+import type { KubeletState } from '../../kubelet/types';
 import { runIndex } from '../../noted';
 import { controllerOf } from '../sim/machinery/caches';
 import { counts, type Memory, readyOf, zoneOf } from '../sim/nodelifecycle';
@@ -61,6 +63,8 @@ export interface PodStrip {
   /** The kind of its controller; '' = it has none. */
   readonly owner: string;
   readonly course: readonly Stretch<PodState>[];
+  /** Whatever the API server says, a container of it runs. */
+  readonly runs?: boolean;
 }
 type PodState = 'ready' | 'unready' | 'toleration' | 'forEver' | 'ghost';
 
@@ -90,7 +94,7 @@ export function vigilAt(moment: Moment, chosen = ''): VigilView {
       id.startsWith('controllers/') ? (state as ControllersState) : [],
     )
     .find((one) => one.status === 'running' && isLeading(one));
-  const watch = { heard, step, now, leader };
+  const watch = { heard, step, now, leader, world };
   const all = [...heard.nodes.values()].flatMap((record) => surveyed(watch, record) ?? []);
   const rank = ({ name, node, trouble }: Surveyed) =>
     name === chosen ? 0 : !isReady(node) ? 1 : trouble < Infinity ? 2 : 3;
@@ -119,6 +123,7 @@ export function vigilAt(moment: Moment, chosen = ''): VigilView {
 }
 
 interface Watch {
+  readonly world: Moment['world'];
   readonly heard: Heard;
   readonly step: number;
   readonly now: number;
@@ -197,7 +202,11 @@ function stripOf(watch: Watch, one: Surveyed, since: number, isChosen: boolean):
     .flatMap((record) => {
       const pod = podOf(step, record, one);
       if (pod?.node !== name || !pod.course.some(({ to }) => (to ?? now) >= from)) return [];
-      return { ...pod, heir: record.heir ? podOf(step, record.heir) : null };
+      return {
+        ...pod,
+        runs: runsOn(watch, name, pod.uid),
+        heir: record.heir ? podOf(step, record.heir) : null,
+      };
     })
     .sort((a, b) => LAST.indexOf(a.owner) - LAST.indexOf(b.owner));
   const most = isChosen ? MOST.podsOfChosen : MOST.pods;
@@ -210,6 +219,12 @@ function stripOf(watch: Watch, one: Surveyed, since: number, isChosen: boolean):
     pods: pods.slice(0, most),
     morePods: Math.max(0, pods.length - most),
   };
+}
+
+function runsOn({ world, now }: Watch, node: string, uid: string): boolean {
+  const { machine } = (world.entities.get(`kubelet/${node}`)?.state ?? {}) as Partial<KubeletState>;
+  const containers = machine?.offSince === null ? (machine.pods.get(uid)?.containers ?? []) : [];
+  return containers.some((one) => isRunning(one, now * SECOND));
 }
 
 /** The usual fate is told before the exceptions. */
@@ -360,7 +375,10 @@ class Heard {
       if (former) former.heir = record;
     }
     const last = record.versions.at(-1);
-    const leaves = (one: Version<Pod>) => one.isGone || !!one.object.metadata.deletionTimestamp;
+    const leaves = (one: Version<Pod>) =>
+      one.isGone ||
+      !!one.object.metadata.deletionTimestamp ||
+      one.object.status?.phase === 'Failed';
     if (owner && owner.kind !== 'DaemonSet' && leaves(version) && !(last && leaves(last)))
       entryOf(this.vacancies, post, []).push(record);
     record.versions.push({ ...version, allowed: last?.allowed });

@@ -227,6 +227,7 @@ function unhelped(run: Run, why: Shortfall): Shortfall {
 function helperOf(run: Run, { cause, values, witnesses }: Shortfall) {
   const { object, event, says } = witnesses.at(-1) as Witness; // every cause has one
   const words = `${event?.message} ${says(object as never)}`;
+  const owner = witnesses[0]?.object ?? object;
   const [by, claim] = [String(values.by), 'PersistentVolumeClaim'];
   switch (cause) {
     case 'claimUnbound':
@@ -243,8 +244,12 @@ function helperOf(run: Run, { cause, values, witnesses }: Shortfall) {
         ? ['serviceaccount-controller', 'ServiceAccount', 'default']
         : null;
     case 'deleted':
-      return /foregroundDeletion|orphan/.test(words)
-        ? ['garbage-collector-controller', object.kind, object.metadata.name]
+      return /foregroundDeletion|orphan/.test(`${owner.metadata.finalizers}`)
+        ? ['garbage-collector-controller', owner.kind, owner.metadata.name]
+        : null;
+    case 'unconfirmed':
+      return run.get(`node/${values.node}`) === undefined
+        ? ['pod-garbage-collector-controller', 'Pod', `${values.name}`]
         : null;
     case 'nodeSilent': {
       const node = run.get<Node>(`node/${values.node}`);

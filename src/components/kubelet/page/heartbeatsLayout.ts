@@ -341,14 +341,14 @@ function podRows(
 ): Row[] {
   const { say, show, now, type, small, xOf } = setting;
   const isStateful = pod.owner === 'StatefulSet';
-  function ending(lane: Area, key: string, time: number): Mark[] {
+  function ending(lane: Area, key: string, time: number, runs = false): Mark[] {
     if (time > now) return [];
-    const [text, why] = say.ended;
+    const [text, why] = runs ? say.runsOn : say.ended;
     const at = { ...lane, x: xOf(time), width: setting.width - xOf(time) };
     const words = fitted([text], [type, small], at.width - 6, {
       x: 6,
       y: at.height / 2,
-      look: 'quiet',
+      look: runs ? 'strong no' : 'quiet',
     });
     return [mark(`${key} end`, 'plain', at, why, words)];
   }
@@ -373,7 +373,7 @@ function podRows(
       const doubted = one === pod && isSilent && told.state === 'ready' ? [say.believed] : [];
       return bar(setting, lane, key, told, { ...dress, names: [...doubted, ...dress.names] });
     }),
-    ...ending(lane, key, one.course.at(-1)?.to ?? Infinity),
+    ...ending(lane, key, one.course.at(-1)?.to ?? Infinity, one.runs),
   ];
   const own: Row = {
     layer: isStateful ? 'stateful' : 'pods',

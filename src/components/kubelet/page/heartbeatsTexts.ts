@@ -81,6 +81,10 @@ const en = {
   ),
   cutShort: (waited: number, time: string) => `${waited} of ${time}`,
   ended: pair('over', 'The pod was removed, or its programs have ended for good.'),
+  runsOn: pair(
+    'still runs!',
+    'It has gone from the API server, but its kubelet has not heard that. A namesake may run beside it.',
+  ),
   believed: 'counts as ready',
   asked: pair('a new pod?', 'Guess first; then it is drawn here.'),
   noHeir: pair('no new pod', 'No owner has made another in its place.'),
@@ -197,6 +201,10 @@ const ko: Words = {
   ),
   cutShort: (waited, time) => `${time} 중 ${waited}초`,
   ended: pair('끝남', '파드가 치워졌거나 프로그램이 완전히 끝났어요.'),
+  runsOn: pair(
+    '아직 돌아요!',
+    'API 서버에서는 사라졌지만 kubelet은 그 소식을 못 들었어요. 같은 이름의 파드와 함께 돌 수 있어요.',
+  ),
   believed: '준비된 것으로 봄',
   asked: pair('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
   noHeir: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),

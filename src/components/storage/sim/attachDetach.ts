@@ -135,7 +135,12 @@ function* sync(job: SyncContext<Places>, hasInTree: boolean): Sync {
       ? places.without(job.key)
       : places.with(job.key, { volume, nodes }),
   );
-  const work: Work = { job, volume, nodes, pods: volumes.flatMap((one) => usersOf(job, one)) };
+  const work: Work = {
+    job,
+    volume,
+    nodes,
+    pods: volumes.flatMap((one) => usersOf(job, one, nodes)),
+  };
   const wanted = new Set(work.pods.map(({ spec }) => spec.nodeName ?? ''));
   for (const node of nodes.keys()) observe(work, node, wanted.has(node));
   // Detaching comes first: it may make room.
@@ -157,7 +162,11 @@ function isListed(node: Node | null, key: string): boolean {
   return node?.status.volumesAttached?.some(({ name }) => name === key) ?? false;
 }
 
-function usersOf({ caches }: SyncContext<Places>, { metadata, spec }: Volume): Pod[] {
+function usersOf(
+  { caches }: SyncContext<Places>,
+  { metadata, spec }: Volume,
+  places: SortedMap<Place>,
+): Pod[] {
   const { namespace, name, uid } = spec.claimRef ?? {};
   const claim = known(caches, 'persistentvolumeclaims', `${namespace}/${name}`);
   const driver = caches.informers[DRIVERS]?.objects.get(spec.csi?.driver ?? '') as
@@ -165,7 +174,9 @@ function usersOf({ caches }: SyncContext<Places>, { metadata, spec }: Volume): P
     | undefined;
   if (claim?.status?.phase !== 'Bound' || driver?.spec.attachRequired === false) return [];
   if (claim.metadata.uid !== uid || claim.spec.volumeName !== metadata.name) return [];
+  // A deleted Node stays among the managed as long as a pod wants a disk there (desiredStateOfWorld.DeleteNode).
   const isManaged = (node = '') =>
+    places.get(node)?.unwantedSince === null ||
     known(caches, 'nodes', node)?.metadata.annotations?.[
       'volumes.kubernetes.io/controller-managed-attach-detach'
     ] !== undefined;

@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest';
+import { answers } from '../../src/components/apiserver/inquiries';
+import { verdictOn } from '../../src/components/apiserver/page/ObjectCard';
+import { texts } from '../../src/components/apiserver/page/objectTexts';
+import { vigilAt } from '../../src/components/controllers/views/vigil';
+import { whyShort } from '../../src/components/controllers/views/workloads';
+import { answers as kubelet } from '../../src/components/kubelet/inquiries';
+import { readDocument } from '../../src/scenario/read';
+import { told } from '../scenario/shipped';
+import { web } from '../support/kubeCluster';
+
+/** What cards say in the incidents in which "wait" would be the wrong advice. */
+
+const named = (kind: string, name: string, pod: object = {}) => {
+  const { selector, template } = web(1, 'nginx:1', pod).spec;
+  const labels = { app: name };
+  return {
+    apiVersion: 'apps/v1',
+    kind,
+    metadata: { name },
+    spec: {
+      selector: { ...selector, matchLabels: labels },
+      template: { ...template, metadata: { labels } },
+    },
+  };
+};
+const budget = (name: string, app: string) => ({
+  apiVersion: 'policy/v1',
+  kind: 'PodDisruptionBudget',
+  metadata: { name },
+  spec: { minAvailable: 1, selector: { matchLabels: { app } } },
+});
+const nodes = ['a', 'b'].map((name) => ({ name, images: ['nginx:1'] }));
+const read = readDocument({
+  apiVersion: 'orrery/v1',
+  kind: 'Scenario',
+  metadata: { name: 'incidents', title: 'Incidents' },
+  until: '46s',
+  cluster: {
+    nodes,
+    etcd: { members: 1 },
+    controllers: { flags: { 'node-monitor-grace-period': '15s' } },
+  },
+  timeline: [
+    { at: '6s', do: 'cordon', node: 'b' },
+    {
+      at: '7s',
+      do: 'apply',
+      objects: [
+        named('StatefulSet', 'db'),
+        named('DaemonSet', 'agent'),
+        named('Deployment', 'web', { nodeName: 'a' }),
+        ...[budget('one', 'db'), budget('two', 'db'), budget('none', 'nope'), budget('w', 'web')],
+      ],
+    },
+    { at: '11s', do: 'uncordon', node: 'b' },
+    { at: '12s', do: 'isolate', target: 'a' },
+    { at: '40s', do: 'delete', object: 'pod/db-0', gracePeriod: 0 },
+    { at: '40s', do: 'setImage', object: 'daemonset/agent', image: 'nginx:2' },
+  ],
+});
+if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+const { scenario } = read;
+
+function moment(seconds: number) {
+  const { history } = told(scenario, 1);
+  const step = history.stepAt(seconds * 1e6);
+  return { history, step, at: seconds * 1e6, world: history.worldAt(step) };
+}
+
+test.each([
+  ['poddisruptionbudget/default/one', 11, /^two selects some of the same pods/],
+  ['poddisruptionbudget/default/none', 11, /protects none/],
+  ['poddisruptionbudget/default/w', 11, /a drain waits/],
+  ['node/a', 39, /may be dead, or only cut off/],
+  ['pod/default/db-0', 39, /^$/],
+  ['pod/default/db-0', 45, /still runs on a,/],
+])('the card of %s at %d s', (id, at, sentence) => {
+  const answer = answers.questions.kubeObject(moment(at), { id }) ?? expect.fail('no answer');
+  expect(verdictOn(answer, texts.en.verdicts)[0] ?? '').toMatch(sentence);
+});
+
+test('a pod behind a cut is doubted, not untold; forced away, it is drawn as running on', () => {
+  expect(kubelet.explain(moment(39), 'ready/pod/default/db-0')?.code).toBe('podDoubted');
+  const pods = vigilAt(moment(45)).zones.flatMap((zone) => zone.nodes.flatMap((one) => one.pods));
+  const forced = pods.find(({ key, node }) => key === 'default/db-0' && node === 'a');
+  expect([forced?.course.at(-1)?.to !== null, forced?.runs]).toEqual([true, true]);
+});
+
+test("a DaemonSet's update waits for its pod on the silent node, not for its controller", () => {
+  expect(whyShort(moment(45), { id: 'daemonset/default/agent' })?.cause).toBe('unconfirmed');
+});
