@@ -75,6 +75,13 @@ const VISITS = [
   { name: 'laboratoryFigure', test: /laboratory\/page\/StoresFigure\.tsx$/, priority: 1.5 },
   { name: 'laboratoryPanel', test: /laboratory\/page\/Laboratory(?:Panel|Bar)\.tsx$/, priority: 1 },
   // Small things that are asked for one by one pack better together.
+  ...Object.entries({
+    controllersLanes: /controllers\/page\/lanes\/\w+\.tsx?$/,
+    controllersServices: /controllers\/page\/services\//,
+    controllersCourse: /controllers\/page\/(?:WorkloadPanel|WhyShort|course\w+)\.tsx?$/,
+    controllersReplicas:
+      /controllers\/page\/(?:ReplicasFigure|RolloutFigure|r\w+Layout|workloadTexts|drawWorkload)\./,
+  }).map(([name, test]) => ({ name, test, includeDependenciesRecursively: false })),
   {
     name: 'laboratoryTools',
     test: /components\/laboratory\/page\/(?:NoteIndex|CheckHistory|PbsExplorer|Twins|PlaneTable|OperationPart|LaboratoryCard)\.tsx$/,
@@ -90,8 +97,11 @@ const THREADS = [
   { name: 'sha256', test: /kernel\/sha256\.ts$/ },
   // Laboratories have members of etcd as well.
   { name: 'members', test: /components\/etcd\/(?:sim\/founding|types)\.ts$/ },
-  // What all clients of the API server are made of.
-  { name: 'kube', test: /kube\/client\/(?:leaderElection|recorder)\.ts$/ },
+  // What several parts of Kubernetes are made of. Else whoever comes first below would carry it for the others.
+  {
+    name: 'kube',
+    test: /kube\/(?:client\/(?:leaderElection|recorder)|storage|quotas)\.ts$|controllers\/sim\/machinery\//,
+  },
   ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
     name,
     test: new RegExp(`components/${name}/part\\.ts$`),
