@@ -322,3 +322,26 @@ test.each(SEEDS)(
     expect(holders(cluster).filter(Boolean)).toEqual([]);
   },
 );
+
+test('a disk that has come off with its machine is attached to the new one within a minute', () => {
+  const cluster = used('csi');
+  cluster.act({ do: 'machine', target: 'node-a', to: 'delete' });
+  cluster.for(5);
+  expect(holders(cluster)).toEqual(['']);
+  cluster.act({ do: 'machine', target: 'node-a', to: 'start' });
+  cluster.for(62);
+  expect(holders(cluster)).toEqual(['node-a']);
+});
+
+test('the six minutes begin when the pod has gone, not with its Node', () => {
+  const cluster = used('csi');
+  crash(cluster, 'node-a');
+  cluster.ask('DELETE', '/api/v1/nodes/node-a');
+  cluster.untilTrue(() => running(cluster).length === 0, 90);
+  const since = cluster.now;
+  crash(cluster, 'scheduler');
+  cluster.until(since + 358);
+  expect(holders(cluster)).toEqual(['node-a']);
+  cluster.for(12);
+  expect(holders(cluster)).toEqual(['']);
+});
