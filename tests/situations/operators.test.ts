@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isReady } from '../../src/components/controllers/sim/pods';
+import { isReady } from '../../src/components/controllers/sim/machinery/pods';
 import type { EndpointSlice } from '../../src/kube/endpoints';
 import type { KubeEvent, KubeObject, Pod, PodDisruptionBudget } from '../../src/kube/types';
 import { batchJob, KubeCluster, web } from '../support/kubeCluster';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { STRATEGIC } from '../../src/components/controllers/sim/machinery/owning';
-import { isReady } from '../../src/components/controllers/sim/pods';
+import { isReady } from '../../src/components/controllers/sim/machinery/pods';
 import type { SimEvent } from '../../src/kernel/types';
 import type { ApiRequest, ApiResponse } from '../../src/kube/api';
 import type { EndpointSlice } from '../../src/kube/endpoints';

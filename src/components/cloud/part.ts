@@ -1,7 +1,7 @@
 import type { Component } from '../../kernel/types';
 import type { ClusterWorld, SimPart } from '../contract';
 import { managerOf, newManager, viewControllers } from '../controllers/sim/machinery/managing';
-import { asStaticPod } from '../controllers/sim/staticPod';
+import { asStaticPod } from '../controllers/sim/machinery/staticPod';
 import type { ControllersState } from '../controllers/types';
 import { addressesOf } from '../kubelet/part';
 import { ZONE } from '../kubelet/types';

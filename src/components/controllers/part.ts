@@ -2,8 +2,8 @@ import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
 import { certificate, type KubeSpec } from '../spec';
 import { newManager, viewControllers } from './sim/machinery/managing';
+import { asStaticPod } from './sim/machinery/staticPod';
 import { controllersIn, controllersProcess } from './sim/manager';
-import { asStaticPod } from './sim/staticPod';
 import type { ControllersState } from './types';
 
 /** kube-controller-manager, as the simulation knows it. */

@@ -18,7 +18,7 @@ import {
 import { sinceStart } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../../kube/types';
 import type { Moment } from '../contract';
-import { hasEnded, isReady } from '../controllers/sim/pods';
+import { hasEnded, isReady } from '../controllers/sim/machinery/pods';
 import { idOf, ordinalsOf, plainly } from '../controllers/views/ownerChain';
 import { gistOf } from '../controllers/views/shortfall';
 import { isLeftOut, type Run, runAt } from '../controllers/views/workloads';

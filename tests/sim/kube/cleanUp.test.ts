@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decode } from '../../../src/components/apiserver/sim/etcd';
 import { referenceOf, STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
-import { isReady } from '../../../src/components/controllers/sim/pods';
+import { isReady } from '../../../src/components/controllers/sim/machinery/pods';
 import { membersIn, newestStore } from '../../../src/components/etcd/members';
 import { draw } from '../../../src/kernel/draw';
 import { keyOf } from '../../../src/kube/api';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decode } from '../../../src/components/apiserver/sim/etcd';
 import { shrinkOld } from '../../../src/components/controllers/sim/deployment/rollout';
-import { hasEnded } from '../../../src/components/controllers/sim/pods';
+import { hasEnded } from '../../../src/components/controllers/sim/machinery/pods';
 import { membersIn, newestStore } from '../../../src/components/etcd/members';
 import { isRunning } from '../../../src/components/kubelet/sim/containerd';
 import type { KubeletState } from '../../../src/components/kubelet/types';

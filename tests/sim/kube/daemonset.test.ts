@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isActive, isReady } from '../../../src/components/controllers/sim/pods';
+import { isActive, isReady } from '../../../src/components/controllers/sim/machinery/pods';
 import type { ControllerRevision, DaemonSet, Pod } from '../../../src/kube/types';
 import { KubeCluster, web } from '../../support/kubeCluster';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isReady } from '../../../src/components/controllers/sim/pods';
+import { isReady } from '../../../src/components/controllers/sim/machinery/pods';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import type { KubeObject, Node, Pod } from '../../../src/kube/types';
 import { KubeCluster, web } from '../../support/kubeCluster';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexOf, isTracked } from '../../../src/components/controllers/sim/job/rules';
 import { STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
-import { isActive } from '../../../src/components/controllers/sim/pods';
+import { isActive } from '../../../src/components/controllers/sim/machinery/pods';
 import { type BatchJob, endOf } from '../../../src/kube/jobs';
 import type { KubeEvent, Pod, Status } from '../../../src/kube/types';
 import { batchJob, KubeCluster, web } from '../../support/kubeCluster';

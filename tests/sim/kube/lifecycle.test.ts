@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { controllersSeen } from '../../../src/components/controllers/observe';
 import { STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
-import { isActive, isReady } from '../../../src/components/controllers/sim/pods';
+import { isActive, isReady } from '../../../src/components/controllers/sim/machinery/pods';
 import type { SimEvent } from '../../../src/kernel/types';
 import type { Node, Pod } from '../../../src/kube/types';
 import { KubeCluster, upstream, web } from '../../support/kubeCluster';

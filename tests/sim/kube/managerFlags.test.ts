@@ -6,8 +6,8 @@ import {
   type ManagerFlags,
 } from '../../../src/components/controllers/managerFlags';
 import { backOffIn } from '../../../src/components/controllers/sim/job/rules';
+import { isReady } from '../../../src/components/controllers/sim/machinery/pods';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
-import { isReady } from '../../../src/components/controllers/sim/pods';
 import { compareForDeletion } from '../../../src/components/controllers/sim/replicaset';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import { drawInteger } from '../../../src/kernel/draw';

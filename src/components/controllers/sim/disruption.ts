@@ -13,8 +13,8 @@ import type {
 import { partOf } from './deployment/rollout';
 import { controllerOf, known, knownIn, resolved } from './machinery/caches';
 import { servedAs, updating } from './machinery/owning';
+import { isReady } from './machinery/pods';
 import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
-import { isReady } from './pods';
 
 /** Counts for each budget how many of its pods may be taken away (pkg/controller/disruption). */
 export const disruptionController = controller<null>({

@@ -6,6 +6,7 @@ import { sinceStart, timestamp } from '../../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../../kube/types';
 import { known } from './machinery/caches';
 import { aggregated, getting, updating } from './machinery/owning';
+import { hasEnded } from './machinery/pods';
 import {
   ask,
   controller,
@@ -15,7 +16,6 @@ import {
   type SyncContext,
   together,
 } from './machinery/syncing';
-import { hasEnded } from './pods';
 
 const SECOND = 1_000_000;
 

@@ -7,6 +7,7 @@ import { sinceStart, timestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../../kube/types';
 import { allKnown, known } from './machinery/caches';
 import { getting, patching, updating } from './machinery/owning';
+import { isReady, podsOn } from './machinery/pods';
 import {
   ask,
   controller,
@@ -18,7 +19,6 @@ import {
   type SyncContext,
   together,
 } from './machinery/syncing';
-import { isReady, podsOn } from './pods';
 
 const SECOND = 1_000_000;
 

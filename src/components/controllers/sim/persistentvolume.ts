@@ -27,6 +27,7 @@ import {
 import type { KubeObject } from '../../../kube/types';
 import { allKnown, known, knownIn, RESOURCES } from './machinery/caches';
 import { getting, updating } from './machinery/owning';
+import { hasEnded } from './machinery/pods';
 import {
   ask,
   type Controller,
@@ -36,7 +37,6 @@ import {
   type Sync,
   type SyncContext,
 } from './machinery/syncing';
-import { hasEnded } from './pods';
 
 /**
  * Binds claims and volumes to each other in four writes, after any of which it can go on from what is stored

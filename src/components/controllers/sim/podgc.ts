@@ -6,6 +6,7 @@ import { parseTime } from '../../../kube/time';
 import type { Node, Pod, PodStatus } from '../../../kube/types';
 import { allKnown, known } from './machinery/caches';
 import { getting } from './machinery/owning';
+import { dismiss, disruption, hasEnded, isReady } from './machinery/pods';
 import {
   ask,
   controller,
@@ -15,7 +16,6 @@ import {
   type SyncContext,
   together,
 } from './machinery/syncing';
-import { dismiss, disruption, hasEnded, isReady } from './pods';
 
 /** gc_controller.go, gcCheckPeriod and quarantineTime. In microseconds. */
 const PERIOD = 20_000_000;

@@ -24,17 +24,6 @@ import {
 } from './machinery/caches';
 import { claim, updating } from './machinery/owning';
 import {
-  ask,
-  type Controller,
-  controller,
-  type Desk,
-  fail,
-  must,
-  type Sync,
-  type SyncContext,
-  together,
-} from './machinery/syncing';
-import {
   createPod,
   deletePod,
   deletionSeen,
@@ -50,7 +39,18 @@ import {
   sidecarsOf,
   slowStart,
   untilAvailable,
-} from './pods';
+} from './machinery/pods';
+import {
+  ask,
+  type Controller,
+  controller,
+  type Desk,
+  fail,
+  must,
+  type Sync,
+  type SyncContext,
+  together,
+} from './machinery/syncing';
 
 /** Keeps as many pods as a ReplicaSet wants (pkg/controller/replicaset). */
 export const replicaSetController = controller<Expectations>({

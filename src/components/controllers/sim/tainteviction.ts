@@ -7,8 +7,8 @@ import type { Node, Pod, Taint, Toleration } from '../../../kube/types';
 import { isFor } from '../../scheduler/sim/taints';
 import { known } from './machinery/caches';
 import { getting } from './machinery/owning';
+import { dismiss, disruption, podsOn } from './machinery/pods';
 import { ask, controller, type Desk, type Sync, type SyncContext } from './machinery/syncing';
-import { dismiss, disruption, podsOn } from './pods';
 
 /** Deletes pods that do not tolerate a NoExecute taint of their node, or not any longer (pkg/controller/tainteviction). */
 export const taintEvictionController = controller<Plans>({

@@ -23,7 +23,7 @@ import { boundsOf } from '../sim/daemonset/posts';
 import { areEqual, byTemplate } from '../sim/deployment/revisions';
 import { available, total, wanted } from '../sim/deployment/rollout';
 import { controllerOf } from '../sim/machinery/caches';
-import { hasEnded, isActive, isReady } from '../sim/pods';
+import { hasEnded, isActive, isReady } from '../sim/machinery/pods';
 import { type Counted, countOf, idOf, makesPods, ordinalsOf } from './ownerChain';
 import { partitionOf } from './shortfall';
 import {

@@ -14,9 +14,9 @@ import { historiesIn, type Mvcc, newest, prefixInterval } from '../../etcd/mvcc/
 import type { KubectlState } from '../../kubectl/types';
 import { isCut } from '../../network/sim/state';
 import { controlledBy, known } from '../sim/machinery/caches';
+import { isActive } from '../sim/machinery/pods';
 import { type Controller, ROUND } from '../sim/machinery/syncing';
 import { CONTROLLERS, controllersIn } from '../sim/manager';
-import { isActive } from '../sim/pods';
 import type { ControllerState, ControllersState } from '../types';
 import type { Chain } from './ownerChain';
 

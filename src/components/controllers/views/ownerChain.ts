@@ -11,7 +11,7 @@ import type {
 import { podStatusOf } from '../../apiserver/kinds/podColumns';
 import { REVISION } from '../sim/deployment/revisions';
 import { controllerOf } from '../sim/machinery/caches';
-import { isActive, isReady } from '../sim/pods';
+import { isActive, isReady } from '../sim/machinery/pods';
 
 /** From an owner of any kind down to its pods. It needs objects and no run: a dump would do. */
 export interface Chain {

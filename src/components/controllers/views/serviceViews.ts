@@ -17,7 +17,7 @@ import { runIndex } from '../../noted';
 import { chooses, choosesPods, isListed, portsOf } from '../sim/endpoints/backing';
 import { endpointOf } from '../sim/endpoints/slices';
 import { controllerOf } from '../sim/machinery/caches';
-import { hasEnded, isReady } from '../sim/pods';
+import { hasEnded, isReady } from '../sim/machinery/pods';
 import { idOf, plainly } from './ownerChain';
 import { type Run, runAt } from './workloads';
 

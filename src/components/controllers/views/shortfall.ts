@@ -21,7 +21,7 @@ import type { Values } from '../../explanation';
 import { hashOf } from '../sim/controllerRevisions';
 import { byTemplate } from '../sim/deployment/revisions';
 import { isActiveSet, shrinkOld } from '../sim/deployment/rollout';
-import { hasEnded, isActive, isReady, untilAvailable } from '../sim/pods';
+import { hasEnded, isActive, isReady, untilAvailable } from '../sim/machinery/pods';
 import { type Counted, countOf, type Family, idOf, ordinalsOf } from './ownerChain';
 
 /** "Why 0/3?": from a workload along owners and causes to the object that knows. */

@@ -7,8 +7,8 @@ import { isRunning } from '../../kubelet/sim/containerd';
 import type { KubeletState } from '../../kubelet/types';
 import { runIndex } from '../../noted';
 import { controllerOf } from '../sim/machinery/caches';
+import { hasEnded, isReady } from '../sim/machinery/pods';
 import { counts, type Memory, readyOf, zoneOf } from '../sim/nodelifecycle';
-import { hasEnded, isReady } from '../sim/pods';
 import { noExecuteTaints, toleratedFor } from '../sim/tainteviction';
 import type { ControllersState } from '../types';
 

@@ -14,6 +14,7 @@ import {
 import type { Node, Pod } from '../../../kube/types';
 import { allKnown, known, knownIn } from '../../controllers/sim/machinery/caches';
 import { getting, STRATEGIC } from '../../controllers/sim/machinery/owning';
+import { hasEnded, isReady } from '../../controllers/sim/machinery/pods';
 import {
   ask,
   controller,
@@ -22,7 +23,6 @@ import {
   type Sync,
   type SyncContext,
 } from '../../controllers/sim/machinery/syncing';
-import { hasEnded, isReady } from '../../controllers/sim/pods';
 import type { Place, Places } from '../types';
 import {
   ATTACHMENTS,

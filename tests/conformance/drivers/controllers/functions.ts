@@ -33,6 +33,15 @@ import {
 } from '../../../../src/components/controllers/sim/deployment/rollout';
 import { isListed } from '../../../../src/components/controllers/sim/endpoints/backing';
 import { packed } from '../../../../src/components/controllers/sim/endpoints/slices';
+import {
+  deletionSeen,
+  type Expectations,
+  expectCreations,
+  isActive,
+  isSatisfied,
+  lower,
+  slowStart,
+} from '../../../../src/components/controllers/sim/machinery/pods';
 import { type Sync, together } from '../../../../src/components/controllers/sim/machinery/syncing';
 import { withTroubles } from '../../../../src/components/controllers/sim/namespace';
 import {
@@ -42,15 +51,6 @@ import {
 } from '../../../../src/components/controllers/sim/nodelifecycle';
 import { bestMatch } from '../../../../src/components/controllers/sim/persistentvolume';
 import { surplus } from '../../../../src/components/controllers/sim/podgc';
-import {
-  deletionSeen,
-  type Expectations,
-  expectCreations,
-  isActive,
-  isSatisfied,
-  lower,
-  slowStart,
-} from '../../../../src/components/controllers/sim/pods';
 import {
   compareForDeletion,
   podsToDelete,

@@ -1,5 +1,5 @@
+import { isReady } from '../../../../src/components/controllers/sim/machinery/pods';
 import type { Memory } from '../../../../src/components/controllers/sim/nodelifecycle';
-import { isReady } from '../../../../src/components/controllers/sim/pods';
 import { canonicalJson } from '../../../../src/kernel/json';
 import type { CronJob } from '../../../../src/kube/jobs';
 import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';

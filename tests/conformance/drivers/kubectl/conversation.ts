@@ -7,7 +7,7 @@ import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
-import { isReady } from '../../../../src/components/controllers/sim/pods';
+import { isReady } from '../../../../src/components/controllers/sim/machinery/pods';
 import { pathOf } from '../../../../src/kube/api';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
 import { type BatchJob, type CronJob, holding } from '../../../../src/kube/jobs';

@@ -26,6 +26,16 @@ import {
 } from '../machinery/caches';
 import { aggregated, claim, getting, patching, updating } from '../machinery/owning';
 import {
+  createPod,
+  deletePod,
+  type Expectations,
+  hasEnded,
+  isReady,
+  isSatisfied,
+  lower,
+  slowStart,
+} from '../machinery/pods';
+import {
   ask,
   controller,
   type Desk,
@@ -35,16 +45,6 @@ import {
   type SyncContext,
   together,
 } from '../machinery/syncing';
-import {
-  createPod,
-  deletePod,
-  type Expectations,
-  hasEnded,
-  isReady,
-  isSatisfied,
-  lower,
-  slowStart,
-} from '../pods';
 import {
   fitOf,
   isStaying,

@@ -11,8 +11,8 @@ import { isWanted } from '../../../scheduler/sim/plugins/nodeAffinity';
 import { tolerates } from '../../../scheduler/sim/taints';
 import { hashOf, REVISION_HASH } from '../controllerRevisions';
 import { partOf } from '../deployment/rollout';
+import { hasEnded, isActive, isReady, untilAvailable } from '../machinery/pods';
 import type { SyncContext } from '../machinery/syncing';
-import { hasEnded, isActive, isReady, untilAvailable } from '../pods';
 
 /** Which pods a DaemonSet wants where: rules without requests (pkg/controller/daemon: update.go, util). */
 

@@ -7,6 +7,7 @@ import type { EndpointPort } from '../../../../kube/endpoints';
 import { selects } from '../../../../kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
 import { type Cache, known, knownIn, RESOURCES } from '../machinery/caches';
+import { hasEnded, isReady } from '../machinery/pods';
 import {
   type Controller,
   controller,
@@ -14,7 +15,6 @@ import {
   type Sync,
   type SyncContext,
 } from '../machinery/syncing';
-import { hasEnded, isReady } from '../pods';
 
 /** Which pods stand behind a Service: what both controllers of endpoints share (k8s.io/endpointslice/util). */
 

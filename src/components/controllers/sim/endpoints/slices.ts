@@ -13,6 +13,7 @@ import {
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
 import { controllerOf, known, knownIn } from '../machinery/caches';
 import { aggregated, getting, referenceOf, updating } from '../machinery/owning';
+import { isReady } from '../machinery/pods';
 import {
   ask,
   controller,
@@ -22,7 +23,6 @@ import {
   type Sync,
   type SyncContext,
 } from '../machinery/syncing';
-import { isReady } from '../pods';
 import {
   addressOf,
   creating,

@@ -6,8 +6,8 @@ import { isSince } from '../../../../kube/release';
 import type { Pod, Service } from '../../../../kube/types';
 import { known } from '../machinery/caches';
 import { getting, updating } from '../machinery/owning';
+import { isReady } from '../machinery/pods';
 import { ask, fail, isTerminating, must, type Sync, type SyncContext } from '../machinery/syncing';
-import { isReady } from '../pods';
 import {
   addressOf,
   creating,

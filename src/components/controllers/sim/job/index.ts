@@ -17,15 +17,6 @@ import {
 } from '../machinery/caches';
 import { claim, patching, updating } from '../machinery/owning';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  type Sync,
-  type SyncContext,
-  together,
-} from '../machinery/syncing';
-import {
   createPod,
   deletePod,
   type Expectations,
@@ -35,7 +26,16 @@ import {
   isSatisfied,
   lower,
   slowStart,
-} from '../pods';
+} from '../machinery/pods';
+import {
+  ask,
+  controller,
+  type Desk,
+  fail,
+  type Sync,
+  type SyncContext,
+  together,
+} from '../machinery/syncing';
 import {
   awaitsEnds,
   backOffIn,

@@ -4,7 +4,7 @@ import type { BatchJob, FailureRule, JobSpec } from '../../../../kube/jobs';
 import { isSince, type Release } from '../../../../kube/release';
 import { parseTime } from '../../../../kube/time';
 import type { Container, Pod, PodTemplate } from '../../../../kube/types';
-import { isReady, readySince, restartsOf, sidecarsOf } from '../pods';
+import { isReady, readySince, restartsOf, sidecarsOf } from '../machinery/pods';
 
 /** What a pod means to its Job. Instants are microseconds since 1970, as objects tell them. */
 

@@ -2,7 +2,7 @@ import type { Micros } from '../../../../kernel/types';
 import { type BatchJob, holding, type JobSpec, type JobStatus } from '../../../../kube/jobs';
 import { parseTime } from '../../../../kube/time';
 import type { Condition, Pod } from '../../../../kube/types';
-import { hasEnded, isActive } from '../pods';
+import { hasEnded, isActive } from '../machinery/pods';
 import {
   byProgress,
   endedAt,

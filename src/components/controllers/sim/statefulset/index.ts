@@ -15,6 +15,7 @@ import {
   resolved,
 } from '../machinery/caches';
 import { aggregated, claim, updating } from '../machinery/owning';
+import { hasEnded, isReady, slowStart, untilAvailable } from '../machinery/pods';
 import {
   ask,
   controller,
@@ -23,7 +24,6 @@ import {
   type Sync,
   type SyncContext,
 } from '../machinery/syncing';
-import { hasEnded, isReady, slowStart, untilAvailable } from '../pods';
 import {
   createClaims,
   createMember,

@@ -1,19 +1,19 @@
-import type { SortedMap } from '../../../kernel/sortedMap';
-import type { Micros } from '../../../kernel/types';
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Answer } from '../../../kube/client/apiClient';
-import { sinceStart, timestamp } from '../../../kube/time';
-import type { Condition, KubeObject, Node, Pod, PodStatus, PodTemplate } from '../../../kube/types';
-import { allKnown, RESOURCES } from './machinery/caches';
-import { referenceOf, STRATEGIC } from './machinery/owning';
-import {
-  ask,
-  type Desk,
-  isTerminating,
-  type Sync,
-  type SyncContext,
-  together,
-} from './machinery/syncing';
+import type { SortedMap } from '../../../../kernel/sortedMap';
+import type { Micros } from '../../../../kernel/types';
+import { keyOf, pathOf } from '../../../../kube/api';
+import type { Answer } from '../../../../kube/client/apiClient';
+import { sinceStart, timestamp } from '../../../../kube/time';
+import type {
+  Condition,
+  KubeObject,
+  Node,
+  Pod,
+  PodStatus,
+  PodTemplate,
+} from '../../../../kube/types';
+import { allKnown, RESOURCES } from './caches';
+import { referenceOf, STRATEGIC } from './owning';
+import { ask, type Desk, isTerminating, type Sync, type SyncContext, together } from './syncing';
 
 /** What all controllers of pods share (pkg/controller/controller_utils.go). */
 

@@ -1,10 +1,10 @@
-import type { Component, Occurrence } from '../../../kernel/types';
-import { versionOf } from '../../../kube/release';
-import { timestamp } from '../../../kube/time';
-import type { ContainerState } from '../../../kube/types';
-import { changed, type FlagChanges } from '../../apiserver/commandLine';
-import type { StaticPod } from '../../kubelet/types';
-import type { ControllersState } from '../types';
+import type { Component, Occurrence } from '../../../../kernel/types';
+import { versionOf } from '../../../../kube/release';
+import { timestamp } from '../../../../kube/time';
+import type { ContainerState } from '../../../../kube/types';
+import { changed, type FlagChanges } from '../../../apiserver/commandLine';
+import type { StaticPod } from '../../../kubelet/types';
+import type { ControllersState } from '../../types';
 
 /** The manager as the static pod that kubeadm makes of it: its file can be edited, and a kubelet may show it. */
 export function asStaticPod(living: Component<ControllersState>): Component<ControllersState> {
