@@ -179,6 +179,7 @@ export class FixturePlayer implements Player {
         more: [0, 0],
       },
       workloadTurns: [],
+      consequences: [],
       etcdReached: null,
       explain: null,
       notes: [],

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { placeOf } from '../../src/app/lesson/segments';
 import { isLocal, sharedLink } from '../../src/app/sharing/sharedLink';
 import { entriesOf, examplesOf, matching } from '../../src/app/shell/entries';
@@ -193,4 +194,28 @@ it('the clicker stops at each pod of an ordered start, and not in the quiet afte
     expect(await after(session.nextLessonStep)).toBe(gist);
   expect(store.getState().instant.at).toBe(40e6);
   for (const gist of ['3/3', '2/3']) expect(await after(session.previousLessonStep)).toBe(gist);
+});
+
+it('after a machine is deleted, each press leads to what followed, and that is said', async () => {
+  const document = parse(readFileSync('public/examples/provider.yaml', 'utf8'));
+  const { store, session } = await stage(
+    await formatLink({ route: { kind: 'custom', document: { ...document, until: '100s' } }, view: { t: 32e6 } }),
+  );
+  changeView(store, { reducedMotion: true });
+  // The first press comes while the branch is still being computed.
+  await session.act([{ do: 'machine', target: 'node-a', to: 'delete' }]);
+  for (const [en, ko] of [
+    [/^controller-manager has heard no heartbeat for 50 s, so node-a is NotReady. db-0/, /node-a가 NotReady/],
+    [/^cloud-controller-manager finds no machine for node-a[^.]*\.$/, /node-a의 머신/],
+  ] as const) {
+    const before = store.getState().instant.at;
+    session.nextLessonStep();
+    await expect
+      .poll(() => store.getState().instant.at, { interval: 5, timeout: 30_000 })
+      .not.toBe(before);
+    const all = await session.query('consequences', { after: 32e6, workload: '' });
+    const said = all.find(({ at }) => at === store.getState().instant.at)?.text;
+    expect(said?.en).toMatch(en);
+    expect(said?.ko).toMatch(ko);
+  }
 });

@@ -1,15 +1,19 @@
-import { tellAction } from '../../components/list';
+import { useRef } from 'react';
+import { tellAction, tellActions } from '../../components/list';
 import { ownDeeds } from '../../store/store';
-import { useAnswer, useBranch } from '../../ui/asking';
+import { secondLang } from '../../store/view';
+import { useAnswer, useBranch, useIsStill } from '../../ui/asking';
 import { part } from '../../ui/later';
+import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { askWhatFollowed } from '../playback/clusterStops';
 import { buttonsOf, endsWithButton, ruleAt, tellDone, texts } from './branchTexts';
 
 const NextLesson = part(async () => ({
   default: (await import('../lesson/Challenge')).NextLesson,
 }));
 
-/** In place of the lesson's sentence: what the viewer did, what that keeps from happening, and the way back. */
+/** In place of the lesson's sentence: what the viewer did, what followed, what that keeps from happening, and the way back. */
 export default function OwnRun() {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -26,11 +30,17 @@ export default function OwnRun() {
   const done = ownDeeds({ run, branches }).map(({ action }) => action);
   const words = texts[lang];
   const yours = words.yours(tellDone(done, lang, buttons));
+  const followed = useFollowed(key);
+  const other = useOrreryState(({ view }) => secondLang(view, followed));
+  const said = because ?? followed?.[lang];
   return (
     <>
-      <p data-own-run>{because ?? yours}</p>
+      <p data-own-run aria-live="polite">
+        {said ?? yours}
+      </p>
+      {!because && other !== null && <p lang={other}>{followed?.[other]}</p>}
       <p>
-        {because && yours}
+        {said && `${yours} `}
         {!isTask &&
           missed.length > 0 &&
           words.missed(missed.map((one) => tellAction(one, lang)).join(', '))}{' '}
@@ -41,4 +51,34 @@ export default function OwnRun() {
       </p>
     </>
   );
+}
+
+/** The newest thing that has followed one's last deed, with its time; null = nothing has, or it is no run with Kubernetes. */
+function useFollowed(branch: string): { en: string; ko: string } | null {
+  const { store } = useOrrery();
+  const asked = useOrreryState((state) => JSON.stringify(askWhatFollowed(state)));
+  const isStill = useIsStill();
+  // A run that is still being computed is asked again at each pause.
+  const known = useOrreryState(({ run, instant }) => run?.isComplete || (isStill && instant.at));
+  const about = `${branch} ${asked}`;
+  const answer = useAnswer('consequences', askWhatFollowed(store.getState()), `${about} ${known}`);
+  // The sentence stands until the next answer is there.
+  const kept = useRef({ about, all: answer });
+  if (answer !== undefined) kept.current = { about, all: answer };
+  const all = kept.current.about === about ? kept.current.all : undefined;
+  const newest = useOrreryState((state) => {
+    const { at, end } = state.instant;
+    const deed = ownDeeds(state).findLast((one) => one.at <= at)?.at ?? at;
+    return all?.findLast((one) => Math.min(one.at, end.at) <= at && one.at > deed) ?? null;
+  });
+  if (newest === null) return null;
+  const { since, text } = newest;
+  const own = ownDeeds(store.getState()).map(({ action }) => JSON.stringify(action));
+  const deeds = newest.deeds.filter((one) => !own.includes(JSON.stringify(one)));
+  if (deeds.length === 0 && text.en === '') return null;
+  const tell = (lang: 'en' | 'ko') => {
+    const done = deeds.length > 0 ? texts[lang].meanwhile(tellActions(deeds, lang)) : '';
+    return `${printTime(since)} · ${done} ${text[lang]}`.trim();
+  };
+  return { en: tell('en'), ko: tell('ko') };
 }

@@ -11,6 +11,7 @@ interface BranchTexts {
   readonly original: string;
   readonly yours: (deeds: string) => string;
   readonly missed: (actions: string) => string;
+  readonly meanwhile: (actions: string) => string;
   readonly back: string;
   readonly rename: string;
   readonly renameTitle: (name: string) => string;
@@ -48,6 +49,7 @@ const en: BranchTexts = {
   original: 'original run',
   yours: (deeds) => `You changed the run: ${deeds}.`,
   missed: (actions) => `Planned, but no longer coming: ${actions}.`,
+  meanwhile: (actions) => `The scenario goes on: ${actions}.`,
   back: 'Back to the original',
   rename: 'Rename',
   renameTitle: (name) => `Give branch ${name} a name of your own`,
@@ -87,6 +89,7 @@ const ko: BranchTexts = {
   original: '원래 실행',
   yours: (deeds) => `실행을 직접 바꿨어요: ${deeds}.`,
   missed: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
+  meanwhile: (actions) => `시나리오가 이어져요: ${actions}.`,
   back: '원래대로 돌아가기',
   rename: '이름 변경',
   renameTitle: (name) => `갈래 ${name}에 이름 붙이기`,

@@ -1,6 +1,5 @@
 import type { Player, SeekTarget } from '../../player/types';
 import { selectionOfName } from '../../store/selection';
-import { stagedPanels } from '../../store/shownPanels';
 import type { Run } from '../../store/shownRun';
 import { lessonStepAt, nextStop, previousStop, stopOf } from '../../store/steps';
 import { horizonOf, ownDeeds, type State, type Store, select } from '../../store/store';
@@ -68,29 +67,27 @@ export function createLessonSteps({
     if (focus !== undefined) select(store, selectionOfName(focus));
   }
 
-  /** Where no lesson says when to stop and a workload is drawn, its counts do. */
-  function withStops(go: (stops: readonly number[] | null) => void): () => void {
+  /** Where no lesson says when to stop, a cluster with Kubernetes does. */
+  function withStops(
+    isForward: boolean,
+    go: (stops: readonly number[] | null) => void,
+  ): () => void {
     return () => {
       const state = store.getState();
       const stops = ownStops(state);
-      if (stops === null || !stagedPanels(state).some(({ name }) => name === 'workload'))
-        return go(stops);
-      const [first = 0] = stops;
-      query('workloadTurns', { id: state.workload }).then(
-        (turns) => {
-          const { run, instant } = store.getState();
-          if (run?.input.scenario !== state.run?.input.scenario) return;
-          const later = turns.filter((at) => at > first && at < instant.end.at);
-          go(later.length > 0 ? [first, ...later, instant.end.at] : stops);
-        },
-        // A broken run says so itself.
-        () => undefined,
-      );
+      if (stops === null || state.run?.input.scenario.cluster.kube == null) return go(stops);
+      import('./clusterStops')
+        .then(({ clusterStops }) => clusterStops(store, query, stops, isForward))
+        .then(
+          (found) => found && go(found),
+          // Without the network the plain stops still lead on.
+          () => go(ownStops(store.getState())),
+        );
     };
   }
 
   return {
-    nextLessonStep: withStops((stops) => {
+    nextLessonStep: withStops(true, (stops) => {
       const { run, instant, playback, view } = store.getState();
       if (run === null) return;
       // While a step is still being played, asking for the next one first ends it.
@@ -118,7 +115,7 @@ export function createLessonSteps({
         onLessonStop();
       }
     }),
-    previousLessonStep: withStops((own) => {
+    previousLessonStep: withStops(false, (own) => {
       const { run, instant } = store.getState();
       const stop =
         own === null

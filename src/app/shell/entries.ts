@@ -35,6 +35,7 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
   const tools = [
     ...(place.page === 'pending' ? [] : [pendingEntry]),
     ...boardEntries(state, catalogue),
+    ...sightEntries(catalogue),
   ];
   if (place.page !== 'stage' || run === null)
     return [
@@ -113,6 +114,43 @@ function boardEntries({ place, run }: State, catalogue: readonly CatalogueEntry[
       },
     }),
   );
+}
+
+/** What no title of a scenario names, each at a moment of an example at which it has something to show. */
+const SIGHTS = [
+  {
+    name: 'autoscaler',
+    title: {
+      en: 'Autoscaler (HPA): pods follow the load',
+      ko: '오토스케일러(HPA): 부하를 따라가는 파드 수',
+    },
+    words:
+      'HorizontalPodAutoscaler horizontal pod autoscaling scale metrics cpu 오토스케일링 자동 확장 스케일',
+    example: 'workloads',
+    view: 'of=deployment/default/api&f=deployment/default/api',
+  },
+  {
+    name: 'disks',
+    title: { en: 'Storage: claims, volumes and disks', ko: '스토리지: 클레임, 볼륨, 디스크' },
+    words: 'PersistentVolumeClaim PVC PV StorageClass CSI attachment 저장소 퍼시스턴트',
+    example: 'provider',
+    view: 'p=disks',
+  },
+] as const;
+
+function sightEntries(catalogue: readonly CatalogueEntry[]): Entry[] {
+  return SIGHTS.flatMap(({ name, title, words, example, view }): Entry | [] => {
+    const found = catalogue.find(({ id }) => id === example);
+    if (found === undefined) return [];
+    return {
+      id: `sight/${name}`,
+      group: 'scenarios',
+      title,
+      detail: found.title,
+      words,
+      run: ({ follow }) => follow(`/s/${example}?${view}`),
+    };
+  });
 }
 
 /** What is typed out comes first, then what is found. */

@@ -1,9 +1,10 @@
 import './split.css';
-import { useRef, useState } from 'react';
+import { type CSSProperties, useRef, useState } from 'react';
 import { type Beside, differing } from '../../store/beside';
 import { currentBranch } from '../../store/branches';
 import type { Instant } from '../../store/frame';
 import { stagedPanels } from '../../store/shownPanels';
+import { useSay } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import type { Layout } from '../../ui/pageLayout';
 import { useSize } from '../../ui/size';
@@ -21,6 +22,7 @@ const LEAST_ZOOM = 0.76;
 
 /** The branch on the stage and another one at the same time, with what differs marked on both. */
 export default function SplitStage({ layout }: { layout: Layout }) {
+  const say = useSay();
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const beside = useOrreryState((state) => state.beside);
@@ -30,6 +32,7 @@ export default function SplitStage({ layout }: { layout: Layout }) {
   const needed = useOrreryState(
     (state) => 2 * Math.max(...stagedPanels(state).map(({ half }) => half.width)) + GAP,
   );
+  const isCluster = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   const [ref, size] = useSize<HTMLElement>();
   const [isOtherShown, setOtherShown] = useState(false);
   const tab = useState<string | null>(null);
@@ -40,39 +43,61 @@ export default function SplitStage({ layout }: { layout: Layout }) {
   const hasBoth = share >= LEAST_ZOOM;
   const isSmall = layout === 'projector' && share < WALL;
   const shared = { layout, isHalf: hasBoth, isSmall, tab, differing: unlike };
-  const head = { list: branches.list, isTab: !hasBoth };
+  // A phone reads downwards, and whoever follows a link to two futures should not have to find the second.
+  const isStacked = !hasBoth && isCluster && layout === 'article';
+  const head = { list: branches.list, isTab: !hasBoth && !isStacked };
+  const ownHead = (
+    <SideHead
+      {...head}
+      branch={currentBranch(branches)}
+      side="own"
+      at={instant.at}
+      isShown={hasBoth || !isOtherShown}
+      onShow={() => setOtherShown(false)}
+    />
+  );
+  const otherHead = (
+    <SideHead
+      {...head}
+      branch={other}
+      side="other"
+      at={beside.at}
+      isShown={hasBoth || isOtherShown}
+      onShow={() => setOtherShown(true)}
+      onChoose={(name) => void session.compareWith(name)}
+    />
+  );
+  const ownSide = <Arranged {...shared} instant={instant} side="own" />;
+  const otherSide = <Arranged {...shared} instant={beside} side="other" />;
   return (
     <section
       ref={ref}
       className={hasBoth ? 'split both' : 'split'}
       aria-label={texts[lang].split}
-      data-split={hasBoth ? 'both' : isOtherShown ? 'other' : 'own'}
+      style={{ '--waiting': JSON.stringify(say('stage.loading')) } as CSSProperties}
+      data-split={hasBoth ? 'both' : isStacked ? 'stacked' : isOtherShown ? 'other' : 'own'}
     >
       <WhatChanged beside={beside} unlike={unlike} />
       {layout !== 'projector' && <StageTools layout={layout} />}
-      <div className="split-heads">
-        <SideHead
-          {...head}
-          branch={currentBranch(branches)}
-          side="own"
-          at={instant.at}
-          isShown={hasBoth || !isOtherShown}
-          onShow={() => setOtherShown(false)}
-        />
-        <SideHead
-          {...head}
-          branch={other}
-          side="other"
-          at={beside.at}
-          isShown={hasBoth || isOtherShown}
-          onShow={() => setOtherShown(true)}
-          onChoose={(name) => void session.compareWith(name)}
-        />
-      </div>
-      <div className="split-sides" style={hasBoth && share < 1 ? { zoom: share } : undefined}>
-        {(hasBoth || !isOtherShown) && <Arranged {...shared} instant={instant} side="own" />}
-        {(hasBoth || isOtherShown) && <Arranged {...shared} instant={beside} side="other" />}
-      </div>
+      {isStacked ? (
+        <div>
+          {ownHead}
+          {ownSide}
+          {otherHead}
+          {otherSide}
+        </div>
+      ) : (
+        <>
+          <div className="split-heads">
+            {ownHead}
+            {otherHead}
+          </div>
+          <div className="split-sides" style={hasBoth && share < 1 ? { zoom: share } : undefined}>
+            {(hasBoth || !isOtherShown) && ownSide}
+            {(hasBoth || isOtherShown) && otherSide}
+          </div>
+        </>
+      )}
     </section>
   );
 }

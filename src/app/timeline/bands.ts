@@ -66,7 +66,7 @@ export function bandMarks(
 /** From the full sentence to the bare numeral: the term is always printed where anything fits. */
 function wording({ member, term, side, from, to }: Stretch, lang: Lang): readonly string[] {
   const words = texts[lang];
-  const prefix = side === '' ? '' : `${side}: `;
+  const prefix = side === '' ? '' : `${side.length > 1 ? words.sideOf(side) : side}: `;
   if (member === null) {
     const duration = words.noLeaderFor(formatDuration(to - from));
     return [prefix + duration, prefix + words.noLeader, words.noLeader];
@@ -101,7 +101,7 @@ interface Stretch {
   /** null = nobody leads. */
   readonly member: string | null;
   readonly term: number;
-  /** Letter of the side, '' while the cluster is whole. */
+  /** Letter or first member of the side, '' while the cluster is whole. */
   readonly side: string;
 }
 
@@ -111,10 +111,17 @@ export function stretches(
   timeline: TimelineView,
   end: number,
   rowsMax: number,
+  /** Where no picture shows the letters of the sides, they would be taken for those of branches. */
+  isByMember = false,
 ): readonly Stretch[] {
   const { start, bands } = timeline;
   const cuts = timeline.cuts
-    .map((cut) => ({ ...cut, sides: cut.sides.filter((side) => !side.isVoteless) }))
+    .map((cut) => ({
+      ...cut,
+      sides: cut.sides
+        .filter((side) => !side.isVoteless)
+        .map((side) => (isByMember ? { ...side, letter: side.members[0] ?? '' } : side)),
+    }))
     .filter((cut) => cut.sides.length > 1 && cut.from < end);
   if (bands.length === 0 || end <= start) return [];
   const ends = [...bands, ...cuts].flatMap(({ from, to }) => [from, to ?? end]);

@@ -74,7 +74,12 @@ export function layout(input: LayoutInput): Layout {
 
   const used = input.lanes.filter((lane) => known.some((event) => event.lane === lane));
   const rowsMax = variant === 'study' && used.length > 4 ? 2 : 3;
-  const led = stretches(timeline, frontier, variant === 'projector' ? 2 : rowsMax);
+  const led = stretches(
+    timeline,
+    frontier,
+    variant === 'projector' ? 2 : rowsMax,
+    used.includes('controllers'),
+  );
   const frame = frameOf(variant, used, rowsOf(led), ghosts.length);
   const folds = foldsOf(axis, plotWidth);
   const computing = frontier < end ? stretchOf(xOf(frontier), plotWidth) : null;

@@ -27,6 +27,7 @@ interface Texts {
   readonly more: (count: number) => string;
   readonly leads: (member: string, term: number) => string;
   readonly noLeader: string;
+  readonly sideOf: (member: string) => string;
   readonly noLeaderFor: (duration: string) => string;
   readonly skipped: (duration: string) => string;
   readonly hidden: string;
@@ -71,6 +72,7 @@ const en: Texts = {
   more: (count) => (count === 1 ? 'and 1 more here' : `and ${count} more here`),
   leads: (member, term) => `${member} leads term ${term}`,
   noLeader: 'no leader',
+  sideOf: (member) => `${member}’s side`,
   noLeaderFor: (duration) => `no leader for ${duration}`,
   skipped: (duration) => `${duration} without visible events, shortened`,
   hidden: 'Not shown until you answer',
@@ -119,6 +121,7 @@ const ko: Texts = {
   more: (count) => `외 ${count}개`,
   leads: (member, term) => `${member} 리더, 임기 ${term}`,
   noLeader: '리더 없음',
+  sideOf: (member) => `${member} 쪽`,
   noLeaderFor: (duration) => `${duration} 동안 리더 없음`,
   skipped: (duration) => `보이는 이벤트가 없는 ${duration} 줄임`,
   hidden: '답하면 이어져요',

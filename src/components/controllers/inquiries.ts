@@ -28,6 +28,9 @@ export const answers = {
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
     workloadTurns,
+    /** What followed a deed. Only a branch of one's own asks, so only that fetches the sentences. */
+    consequences: async (moment, ask: { readonly after: Micros; readonly workload: string }) =>
+      (await import('./views/consequences')).consequences(moment, ask),
     vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
     services: servicesAt,
     namespace: namespaceAt,

@@ -88,12 +88,15 @@ export const pastOf = runIndex(
 );
 
 /** Changes closer than this are one: a pod gets ready, its owner counts it and makes the next. */
-const AT_ONCE = 300_000;
+export const AT_ONCE = 300_000;
 
 /** When its counts have changed and settled, in all that is computed; of every workload where `id` is ''. */
 export function workloadTurns({ history }: Moment, { id }: { readonly id: string }): Micros[] {
   const { versions, children } = pastOf(history);
-  const family = new Set(id === '' ? [...children.values()].flatMap((ids) => [...ids]) : [id]);
+  const family =
+    id === ''
+      ? new Set([...children.values()].flatMap((ids) => [...ids]))
+      : descendantsOf(history, id);
   const times: Micros[] = [];
   for (const member of family) {
     let before = '';
@@ -102,13 +105,22 @@ export function workloadTurns({ history }: Moment, { id }: { readonly id: string
       if (now === before) continue;
       before = now;
       times.push(at);
-      for (const child of children.get(object?.metadata.uid ?? '') ?? []) family.add(child);
     }
   }
   return times
     .sort((a, b) => a - b)
     .filter((at, i) => (times[i + 1] ?? Infinity) - at > AT_ONCE)
     .map((at) => at + AT_ONCE);
+}
+
+/** Ids of a workload and of all that it has ever controlled, down to the pods. */
+export function descendantsOf(history: Moment['history'], id: string): Set<string> {
+  const { versions, children } = pastOf(history);
+  const family = new Set([id]);
+  for (const member of family)
+    for (const uid of new Set(versions.get(member)?.map(({ object }) => object?.metadata.uid)))
+      for (const child of children.get(uid ?? '') ?? []) family.add(child);
+  return family;
 }
 
 function countedAs(object: KubeObject): string {
