@@ -199,13 +199,19 @@ it('the clicker stops at each pod of an ordered start, and not in the quiet afte
 it('after a machine is deleted, each press leads to what followed, and that is said', async () => {
   const document = parse(readFileSync('public/examples/provider.yaml', 'utf8'));
   const { store, session } = await stage(
-    await formatLink({ route: { kind: 'custom', document: { ...document, until: '100s' } }, view: { t: 32e6 } }),
+    await formatLink({
+      route: { kind: 'custom', document: { ...document, until: '100s' } },
+      view: { t: 32e6 },
+    }),
   );
   changeView(store, { reducedMotion: true });
   // The first press comes while the branch is still being computed.
   await session.act([{ do: 'machine', target: 'node-a', to: 'delete' }]);
   for (const [en, ko] of [
-    [/^controller-manager has heard no heartbeat for 50 s, so node-a is NotReady. db-0/, /node-a가 NotReady/],
+    [
+      /^controller-manager has heard no heartbeat for 50 s, so node-a is NotReady. db-0/,
+      /node-a가 NotReady/,
+    ],
     [/^cloud-controller-manager finds no machine for node-a[^.]*\.$/, /node-a의 머신/],
   ] as const) {
     const before = store.getState().instant.at;

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { tellAction, tellActions } from '../../components/list';
+import { type Action, tellAction, tellActions } from '../../components/list';
 import { ownDeeds } from '../../store/store';
 import { secondLang } from '../../store/view';
 import { useAnswer, useBranch, useIsStill } from '../../ui/asking';
@@ -74,7 +74,10 @@ function useFollowed(branch: string): { en: string; ko: string } | null {
   if (newest === null) return null;
   const { since, text } = newest;
   const own = ownDeeds(store.getState()).map(({ action }) => JSON.stringify(action));
-  const deeds = newest.deeds.filter((one) => !own.includes(JSON.stringify(one)));
+  // Components know no list of verbs; whatever a run has done is one of them.
+  const deeds = (newest.deeds as readonly Action[]).filter(
+    (one) => !own.includes(JSON.stringify(one)),
+  );
   if (deeds.length === 0 && text.en === '') return null;
   const tell = (lang: 'en' | 'ko') => {
     const done = deeds.length > 0 ? texts[lang].meanwhile(tellActions(deeds, lang)) : '';
