@@ -5,7 +5,7 @@ import type { ActionBody, Moment } from '../../contract';
 import { withParticle } from '../../korean';
 import { runIndex } from '../../noted';
 import type { Text } from '../../verb';
-import { hasEnded, isReady } from '../sim/pods';
+import { hasEnded, isReady } from '../sim/machinery/pods';
 import { AT_ONCE, descendantsOf, pastOf } from './workloads';
 
 /** What followed in a run, for somebody who goes through it press by press: from its notes, and from what etcd stored. */
