@@ -3,6 +3,7 @@ import { sinceStart } from '../../kube/time';
 import type { Answers, Moment } from '../contract';
 import { disksAt } from '../storage/diskScenery';
 import { controllerOf } from './sim/machinery/caches';
+import { consequences } from './views/consequences';
 import { workloadCourse } from './views/course';
 import { jobsAt } from './views/jobScenery';
 import { lanesAt, managersAt, queueAt } from './views/laneViews';
@@ -28,9 +29,7 @@ export const answers = {
     /** A workload's pods over time; null = the cluster has none. */
     workloadCourse,
     workloadTurns,
-    /** What followed a deed. Only a branch of one's own asks, so only that fetches the sentences. */
-    consequences: async (moment, ask: { readonly after: Micros; readonly workload: string }) =>
-      (await import('./views/consequences')).consequences(moment, ask),
+    consequences,
     vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
     services: servicesAt,
     namespace: namespaceAt,
