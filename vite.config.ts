@@ -76,7 +76,7 @@ const VISITS = [
   { name: 'laboratoryPanel', test: /laboratory\/page\/Laboratory(?:Panel|Bar)\.tsx$/, priority: 1 },
   // Small things that are asked for one by one pack better together.
   ...Object.entries({
-    controllersLanes: /controllers\/page\/lanes\/\w+\.tsx?$/,
+    controllersLanes: /controllers\/page\/(?:lanes\/\w+|ControllersCard|ManagerOptions)\.tsx?$/,
     controllersServices: /controllers\/page\/services\//,
     controllersCourse: /controllers\/page\/(?:WorkloadPanel|WhyShort|course\w+)\.tsx?$/,
     controllersReplicas:

@@ -7,7 +7,8 @@ metadata:
     en: Machines, routes, a load balancer and disks, and a provider that you can make slow, stingy or silent.
     ko: 머신과 라우트, 로드밸런서, 디스크가 있어요. 업체를 느리게 하거나 장애를 일으켜 보세요.
   topic: controllers
-until: 180s
+# Long enough for a node's grace period and its pods' patience.
+until: 480s
 rate: 2
 poster: 32s
 panels: [cloud]
@@ -19,6 +20,8 @@ cluster:
     - { name: node-c, zone: c }
   cloud: {}
   storage: csi
+  # Single copies need no election, and its renewals would be most of these minutes.
+  scheduler: { leaderElection: { leaderElect: false } }
 objects:
   - apiVersion: apps/v1
     kind: StatefulSet

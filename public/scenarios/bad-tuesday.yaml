@@ -177,14 +177,14 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: "Each pod now shows what the API server believes: of zone a, old news."
-        ko: 파드마다 API 서버가 믿는 상태를 적었어요. 존 a의 것은 옛 소식이에요.
+      - en: Each pod gets a label with what the API server believes of it.
+        ko: 파드마다 API 서버가 믿는 상태를 붙여 볼게요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
             text:
-              en: The update goes on, and even sends a pod there.
-              ko: 업데이트는 이어지고, 새 파드를 거기로도 보내요.
+              en: The update even sends one to zone a, where it stays `Pending`.
+              ko: 업데이트는 존 a로도 하나 보내고, 그 파드는 `Pending`에 머물러요.
           - text:
               en: The update goes on.
               ko: 업데이트는 이어져요.
@@ -198,8 +198,8 @@ lesson:
       - en: Zone a turns `NotReady`.
         ko: 존 a가 `NotReady`가 돼요.
         when: { moment: noticed, plus: 1s }
-      - en: Its pods are evicted, here after only {patience} s. `web` replaces them.
-        ko: 이번에는 {patience}초 만에 축출하고 `web`은 새로 띄워요.
+      - en: Its pods, set to wait only {patience} s, are evicted and replaced.
+        ko: "{patience}초만 기다리게 해 둔 파드들은 축출되고 대체돼요."
         when: 144s
     noteRef: S6
     ask:
@@ -223,8 +223,8 @@ lesson:
     facts:
       truth: { path: *real, at: 144900ms }
     clauses:
-      - en: "{truth} really run."
-        ko: 실제로는 {truth}개가 돌아요.
+      - en: "{truth} really run: `Terminating` ones too."
+        ko: "`Terminating`인 것까지 실제로는 {truth}개가 돌아요."
       - en: In zone a no kubelet has heard that its pods should stop.
         ko: 존 a의 kubelet은 파드를 멈추라는 말을 듣지 못했어요.
         when: 144900ms

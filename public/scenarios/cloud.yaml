@@ -104,7 +104,7 @@ lesson:
       - en: node-2 joins.
         ko: node-2가 들어와요.
         when: { moment: joined }
-      - en: The node controller asks which machine it is, and writes that on the node.
+      - en: The manager’s own node controller asks which machine it is, and writes that on the node.
         ko: 노드 컨트롤러가 어떤 머신인지 묻고 노드에 적어요.
         when: { moment: known, plus: 50ms }
     noteRef: L1
@@ -165,7 +165,7 @@ lesson:
   - stop: { moment: denied }
     fly: [*ask, { type: CloudReply, label: "InstanceExists node-3: false" }]
     clauses:
-      - en: The cluster may no longer see machines.
+      - en: The cluster loses its permission to see machines.
         ko: 클러스터의 계정이 머신을 볼 권한을 잃어요.
         when: { moment: hidden }
       - en: Now the answer is “no such machine”.
@@ -211,8 +211,8 @@ closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: There is no such controller here. Once controller-manager and kubelet did this; today a CSI driver does.
-    ko: 여기에 그런 컨트롤러는 없어요. 예전에는 controller-manager와 kubelet이, 지금은 CSI 드라이버가 해요.
+    en: Today a CSI driver does this. Before, it was in controller-manager and kubelet, never in this manager.
+    ko: 지금은 CSI 드라이버가 해요. 예전에도 이 매니저가 아니라 controller-manager와 kubelet의 일이었어요.
   challenge:
     en: Delete the machine of a ready node. When does the node go?
     ko: 준비된 노드의 머신을 지워 보세요. 노드는 언제 사라질까요?
@@ -222,8 +222,8 @@ closing:
       after: 60s
       rests: true
       because:
-        en: Its route fails at once, but that deletes nothing. Only after the grace period is the node not ready, asked about, and deleted.
-        ko: 경로는 곧 실패하지만 그것으로 지우지는 않아요. 유예 시간이 지나 준비되지 않은 노드가 돼야 업체에 묻고 지워요.
+        en: Its route fails at once, but that deletes nothing. Only after the grace period, 50 s without a sign of life, is the node not ready, asked about, and deleted.
+        ko: 경로는 곧 실패하지만 그것으로 지우지는 않아요. 신호 없이 유예 시간 50초가 지나 준비되지 않은 노드가 돼야 업체에 묻고 지워요.
       actions: [{ do: machine, target: node-2, to: delete }]
     - label: { en: Go back and answer with an error, ko: 되돌아가서 오류로 답하기 }
       at: 39s

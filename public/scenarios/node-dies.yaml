@@ -117,8 +117,8 @@ lesson:
     facts:
       grace: &grace { field: seconds, of: noticed }
     clauses:
-      - en: There are two waits. The first is {grace} seconds of silence.
-        ko: 기다림은 두 번이에요. 먼저 {grace}초 동안 신호를 기다려요.
+      - en: Two waits add up to that. The first is {grace} seconds of silence.
+        ko: 두 번의 기다림을 합한 시간이에요. 먼저 {grace}초 동안 신호를 기다려요.
       - en: Only then is the node `NotReady`.
         ko: 그제야 노드는 `NotReady`가 돼요.
         when: { moment: noticed, plus: 2s }

@@ -77,14 +77,20 @@ export async function serve(args: readonly string[], io: Io): Promise<number> {
     'No program really runs in a container; kubectl is warned of what else is not modelled.\n',
   );
   io.out('Ctrl+C ends it and saves what was done.\n');
+  // Ctrl+C comes twice, from the terminal and from npm: the second must not end the saving. For the same reason
+  // `npm run serve` does without the command `tsx`, which kills a child that is too busy to answer at once.
+  let end = () => {};
   await new Promise<void>((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+    end = resolve;
+    for (const signal of SIGNALS) process.on(signal, end);
   });
   await session.close();
   rmSync(config, { force: true });
   io.out(`\n${save(session, loaded.text ?? loaded.document)}\n`);
+  for (const signal of SIGNALS) process.off(signal, end);
   return 0;
 }
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 function pageLine({ site, address, token }: Session): string {
   return site === null

@@ -202,6 +202,17 @@ const GAPS: readonly Gap[] = [
     ],
   },
   {
+    at: /^(PersistentVolumeClaim|StatefulSet\.spec\.volumeClaimTemplates\.\d+)\.spec\.dataSource(Ref)?\.name$/,
+    en: (name) => [
+      `Snapshots and clones are not modelled, so nothing is copied from "${name}" and the volume is empty`,
+      'a real claim stays Pending while that source is missing',
+    ],
+    ko: (name) => [
+      `스냅샷과 복제는 모델에 없어서 "${name}"에서 아무것도 복사하지 않고 빈 볼륨을 만들어요`,
+      '실제 클레임은 원본이 없는 동안 Pending이에요',
+    ],
+  },
+  {
     at: /^StorageClass\.provisioner$/,
     unless: (name, kube) =>
       name === 'kubernetes.io/no-provisioner' ||

@@ -110,3 +110,10 @@ test("in a cloud a document's pods wait for all nodes, and are spread over their
   const taken = cluster.stored<Pod>('/registry/pods/').map(({ spec }) => spec.nodeName);
   expect(new Set(taken).size).toBe(5);
 });
+
+test('the Service kubernetes is back within ten seconds', () => {
+  const cluster = small();
+  expect(cluster.ask('DELETE', `${DEFAULT}/services/kubernetes`).code).toBe(200);
+  cluster.for(10.5);
+  expect(cluster.ask('GET', `${DEFAULT}/services/kubernetes`).code).toBe(200);
+});

@@ -311,9 +311,9 @@ const cloud: readonly Claim[] = [
     topic: { en: 'Volumes', ko: '볼륨' },
     claim: {
       en: 'Volume controller: creates volumes, attaches them to nodes and mounts them.',
-      ko: '볼륨을 만들어 노드에 붙이고 마운트한다.',
+      ko: '볼륨 컨트롤러: 볼륨을 만들어 노드에 붙이고 마운트한다.',
     },
-    wrong: { en: 'Volume controller:', ko: '마운트한다' },
+    wrong: { en: 'Volume controller:', ko: '볼륨 컨트롤러:' },
     margin: {
       en: 'Today that is CSI’s work, outside the cloud-controller-manager.',
       ko: '지금은 cloud-controller-manager 밖에서 CSI 드라이버가 해요.',

@@ -55,7 +55,7 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
       <section>
         {claim !== null && (
           <blockquote>
-            <h2>{isCorrected ? words.wrongNote : words.note}</h2>
+            <h2>{claim.wrong ? words.wrongNote : words.note}</h2>
             <p>
               <Struck text={words.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
             </p>

@@ -136,6 +136,13 @@ const SIGHTS = [
     example: 'provider',
     view: 'p=disks',
   },
+  {
+    name: 'drain',
+    title: { en: 'Drain a node', ko: '노드 비우기(drain)' },
+    words: 'kubectl cordon evict eviction disruption budget PodDisruptionBudget PDB 축출 중단 예산',
+    example: 'services',
+    view: 'p=cluster&f=node/node-a',
+  },
 ] as const;
 
 function sightEntries(catalogue: readonly CatalogueEntry[]): Entry[] {
@@ -404,12 +411,12 @@ function branchEntries({ branches, run }: State): Entry[] {
 function scenarioEntries(entries: readonly CatalogueEntry[], current: string | null): Entry[] {
   return entries
     .filter(({ id }) => id !== current)
-    .map(({ id, title, summary, notes, isExample }) => ({
+    .map(({ id, title, summary, question, notes, isExample }) => ({
       id: `scenario/${id}`,
       group: 'scenarios',
       title,
       detail: summary,
-      words: `${id} ${Object.keys(notes).join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
+      words: `${id} ${question?.en ?? ''} ${question?.ko ?? ''} ${Object.keys(notes).join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
       run: ({ follow }) => follow(`/s/${id}`),
     }));
 }

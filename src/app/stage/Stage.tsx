@@ -78,8 +78,11 @@ export function Stage({ layout }: { layout: Layout }) {
   const isBeside = givesWay && isOpen && !hasColumn && !isSplit && !isMaximized;
   // On a wall the inspector lies where the deeds stood, so it takes them in.
   const holdsTools = layout === 'projector' && isOpen && !isLab && !isMaximized;
-  // A task is about its picture: one lane of time, as on a wall, leaves that the room.
-  const strip = isChallenged && layout !== 'article' ? 'projector' : layout;
+  // A task with buttons is about its picture: a plain slider, as on a phone, leaves that the room. "Free" has all lanes.
+  const isGuided = useOrreryState(
+    ({ run, view }) => !view.free && (run?.input.scenario.closing?.deeds.length ?? 0) > 0,
+  );
+  const strip = isChallenged && isGuided && layout !== 'projector' ? 'article' : layout;
   return (
     <InTurn value="page">
       <div

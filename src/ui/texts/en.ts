@@ -26,7 +26,8 @@ export const en = {
   'narration.goto': 'Go to step {{number}} of {{total}}',
   'narration.previous': 'Previous step',
   'narration.next': 'Next step',
-  'narration.none': 'This scenario has no lesson. Play it and watch.',
+  'narration.none':
+    'This scenario has no lesson. Play it, or do something and follow it with PageDown.',
   'narration.missing': '(no value in this run)',
   'narration.pending': '(being computed)',
   'note.errs': 'Study note ({{topic}}), with a mistake in it:',

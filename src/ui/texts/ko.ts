@@ -28,7 +28,8 @@ export const ko: Texts = {
   'narration.goto': '{{total}}단계 중 {{number}}단계로 이동',
   'narration.previous': '이전 단계',
   'narration.next': '다음 단계',
-  'narration.none': '이 시나리오에는 해설이 없어요. 재생해서 지켜보세요.',
+  'narration.none':
+    '이 시나리오에는 해설이 없어요. 재생하거나, 무언가 해 본 뒤 PageDown으로 따라가 보세요.',
   'narration.missing': '(이 실행에는 값이 없음)',
   'narration.pending': '(계산 중)',
   'note.errs': '노트({{topic}}), 틀린 곳이 있어요:',

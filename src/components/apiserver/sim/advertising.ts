@@ -5,8 +5,10 @@ import type { KubeObject } from '../../../kube/types';
 import type { ResponseBody } from '../../etcd/types';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
 import { fieldOf, type Kind } from '../kinds/kind';
+import { serviceKind } from '../kinds/serviceKind';
 import { objectsUnder } from './cache';
 import { askEtcd, MASTER_LEASES, type ServerTurn, writing } from './etcd';
+import { isFounded } from './housekeeping';
 import { ownRequest } from './loopback';
 
 /** How pods find the API servers: each sees to the Endpoints `kubernetes` (pkg/controlplane/reconcilers). */
@@ -25,6 +27,9 @@ export function advertise(turn: ServerTurn): ApiRequest[] {
   const { 'endpoint-reconciler-type': type, 'advertise-address': own } = options;
   if (type === 'none') return [];
   wake(turn, 'advertise', INTERVAL, { type: 'ADVERTISE' });
+  // The same round sees to the Service (CreateOrUpdateMasterServiceIfNeeded).
+  if (isFounded(turn) && storedOf(turn, serviceKind) === undefined)
+    turn.state = { ...turn.state, founded: 0 };
   if (type === 'master-count') {
     const found = addressesOf(storedOf(turn, endpointsKind));
     return publish(turn, counted(found, own, options['apiserver-count']));

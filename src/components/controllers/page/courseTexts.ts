@@ -80,7 +80,7 @@ export const texts = {
     },
     causes: {
       unconfirmed:
-        'pod {{name}} is deleted, but {{node}} is silent and confirms no end: its place stays taken until that node answers again, is deleted or is tainted out-of-service',
+        'pod {{name}} is deleted, but {{node}} is silent and confirms no end: its place stays taken until that node answers again; deleting the node or tainting it out-of-service is safe only once its machine is off',
       nodeSilent:
         'pod {{name}} is on {{node}}, which is silent or not ready; the view “Heartbeats” says when it is evicted, or why not',
       claimMissing: 'pod {{name}} needs the claim {{by}}, which does not exist',
@@ -240,7 +240,7 @@ export const texts = {
     },
     causes: {
       unconfirmed:
-        '{{name}} 파드는 지워졌지만 {{node}} 노드가 조용해서 끝났다는 확인이 없어요. 노드가 다시 답하거나, 지워지거나, out-of-service 테인트를 받을 때까지 자리가 비지 않아요',
+        '{{name}} 파드는 지워졌지만 {{node}} 노드가 조용해서 끝났다는 확인이 없어요. 노드가 다시 답할 때까지 자리가 비지 않아요. 노드를 지우거나 out-of-service 테인트를 붙이는 것은 머신이 꺼진 뒤에만 안전해요',
       nodeSilent:
         '{{name}} 파드가 있는 {{node}} 노드가 조용하거나 준비되지 않았어요. 언제 축출되는지, 왜 안 되는지는 “생존 신호” 보기에 나와요',
       claimMissing: '{{name}} 파드에 필요한 {{by}} 클레임이 없어요',

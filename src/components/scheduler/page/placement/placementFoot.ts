@@ -85,6 +85,8 @@ function flowed(pieces: readonly Piece[], columns: number) {
   return runs.map((run) => ({ ...run, text: run.text.trimEnd() }));
 }
 
+const MOST_LINES = 3;
+
 function printed({ instant }: Stage): Passage[] {
   const kubectl = instant.objects.get('kubectl/kubectl');
   const command = kubectl?.kind === 'kubectl' ? kubectl.commands.at(-1) : undefined;
@@ -92,7 +94,10 @@ function printed({ instant }: Stage): Passage[] {
   const is = { entity: 'kubectl/kubectl', label: [command.line, ...command.output].join(': ') };
   const pieces = [
     { text: `$ ${command.line}   `, look: 'quiet', is },
-    ...command.output.map((line) => ({ text: `${line} `, look: 'strong', is })),
+    // A drain says the same every five seconds.
+    ...[...new Set(command.output)]
+      .slice(-MOST_LINES)
+      .map((line) => ({ text: `${line} `, look: 'strong', is })),
   ];
   return [{ layer: 'kubectl', title: '', pieces }];
 }
