@@ -64,6 +64,10 @@ export function wrapped(text: string, size: number, width: number, look = ''): s
   return lines;
 }
 
+export function area(x: number, y: number, width: number, height: number): Area {
+  return { x, y, width, height };
+}
+
 export function word(text: string, x: number, y: number, size: number, look = ''): Word {
   return { text, x, y, size, look };
 }

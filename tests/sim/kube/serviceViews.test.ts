@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { storedObjects } from '../../../src/components/apiserver/objects';
-import {
-  area,
-  layoutService,
-} from '../../../src/components/controllers/page/services/serviceLayout';
+import { layoutService } from '../../../src/components/controllers/page/services/serviceLayout';
 import { texts } from '../../../src/components/controllers/page/services/serviceTexts';
 import { namespaceAt, servicesAt } from '../../../src/components/controllers/views/serviceViews';
 import { membersIn, newestStore } from '../../../src/components/etcd/members';
 import { Runs } from '../../../src/player/runs';
 import { parseScenario } from '../../../src/scenario/yaml';
+import { area } from '../../../src/ui/marks';
 import { partsFor } from '../../support/parts';
 
 /** The shipped example, and more that goes wrong in it. */

@@ -1,11 +1,14 @@
-import { type Area, fitted, type Mark, printed, type Word, widthOf, word } from '../../../ui/marks';
 import {
+  type Area,
   area,
-  type Line,
-  line,
-  sheet,
-  within,
-} from '../../controllers/page/services/serviceLayout';
+  fitted,
+  type Mark,
+  printed,
+  type Word,
+  widthOf,
+  word,
+} from '../../../ui/marks';
+import { type Line, line, sheet, within } from '../../controllers/page/services/serviceLayout';
 import type { FlightView } from '../../network/types';
 import type { Band, BorderView, State, Thing } from '../inquiries';
 import { type CallName, PROVIDER, wareOf } from '../types';

@@ -1,4 +1,13 @@
-import { type Area, fitted, type Mark, printed, type Word, widthOf, word } from '../../../ui/marks';
+import {
+  type Area,
+  area,
+  fitted,
+  type Mark,
+  printed,
+  type Word,
+  widthOf,
+  word,
+} from '../../../ui/marks';
 import {
   NARROW,
   SheetFigure,
@@ -59,10 +68,6 @@ function layout(input: SheetInput): Mark[] {
 
 function within(layer: string, marks: readonly Mark[]): Mark[] {
   return marks.map((one) => ({ ...one, layer: one.layer || layer }));
-}
-
-function area(x: number, y: number, width: number, height: number): Area {
-  return { x, y, width, height };
 }
 
 function mark(

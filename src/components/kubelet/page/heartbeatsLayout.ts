@@ -1,4 +1,13 @@
-import { type Area, fitted, type Mark, printed, type Word, widthOf, word } from '../../../ui/marks';
+import {
+  type Area,
+  area,
+  fitted,
+  type Mark,
+  printed,
+  type Word,
+  widthOf,
+  word,
+} from '../../../ui/marks';
 import type {
   NodeStrip,
   PodStrip,
@@ -107,10 +116,6 @@ export function stripLayout(
     height: below(rows),
     marks: [...axis, ...marks].map((one): Mark => ({ span: LATE, ...one })),
   };
-}
-
-function area(x: number, y: number, width: number, height: number): Area {
-  return { x, y, width, height };
 }
 
 function mark(

@@ -1,4 +1,4 @@
-import { type Area, type Mark, word, wrapped } from '../../../../ui/marks';
+import { type Area, area, type Mark, word, wrapped } from '../../../../ui/marks';
 import {
   NARROW,
   SheetFigure,
@@ -10,7 +10,6 @@ import {
 import type { FigureProps, PanelProps } from '../../../panel';
 import type { NamespaceView } from '../../views/serviceViews';
 import {
-  area,
   type Hand,
   heightOf,
   type Line,

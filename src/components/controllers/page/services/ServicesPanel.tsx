@@ -4,10 +4,10 @@ import { useEffect, useState } from 'react';
 import { select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
-import { drawMarks } from '../../../../ui/marks';
+import { area, drawMarks } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../panel';
-import { area, layoutNone, layoutService } from './serviceLayout';
+import { layoutNone, layoutService } from './serviceLayout';
 import { texts } from './serviceTexts';
 import { Delete } from './WhyWaiting';
 

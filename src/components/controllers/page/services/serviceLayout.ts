@@ -1,4 +1,4 @@
-import { type Area, type Mark, widthOf, word, wrapped } from '../../../../ui/marks';
+import { type Area, area, type Mark, widthOf, word, wrapped } from '../../../../ui/marks';
 import type { Backend, ServiceView } from '../../views/serviceViews';
 import type { ServiceTexts } from './serviceTexts';
 
@@ -22,10 +22,6 @@ export type Line = readonly [
 ];
 
 const LEADING = 1.36;
-
-export function area(x: number, y: number, width: number, height: number): Area {
-  return { x, y, width, height };
-}
 
 export function heightOf(lines: readonly Line[]): number {
   return lines.reduce((sum, [, size]) => sum + size * LEADING, 0);
