@@ -177,7 +177,7 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: Each pod gets a label with what the API server believes of it.
+      - en: Each pod now shows what the API server believes of it.
         ko: 파드마다 API 서버가 믿는 상태를 붙여 볼게요.
       - when: 60s
         say:
