@@ -38,7 +38,7 @@ export interface MemberConfig {
   readonly snapshotCatchUp: number;
   readonly initialElectionTickAdvance: boolean;
   readonly kv: KvLimits;
-  /** etcd 3.5 repeats an unanswered ReadIndex and gives reads up when the leader changes. */
+  /** etcd 3.5 repeats an unanswered ReadIndex. */
   readonly retriesReads: boolean;
   /** Ids of its peers begin with this; absent = `etcd/`. The laboratory has several clusters in one world. */
   readonly peersUnder?: string;

@@ -174,7 +174,7 @@ describe('reads', () => {
     expect(answers.map(({ text }) => text)).toEqual(['OK', '7', '7', '7']);
   });
 
-  test('end when the leader changes, since 3.5', () => {
+  test('end when the leader changes, in 3.4 as well (situation 16)', () => {
     const timeline = [
       ...['e1', 'e2', 'e3'].map((member) => get('5s', { member, timeout: 'none' })),
       { at: '5.0005s', do: 'crash', target: 'leader' },
@@ -184,7 +184,7 @@ describe('reads', () => {
     );
     expect(
       play({ timeline, etcd: { preset: 'etcd-3.4' } }).answers.map(({ text }) => text),
-    ).not.toContain('etcdserver: leader changed');
+    ).toContain('etcdserver: leader changed');
   });
 });
 

@@ -35,7 +35,7 @@ function signed(call: CtlCall, user: CtlUser): CtlCall | CtlProblem {
   if (call.to === 'member' && call.kv.op !== 'watch') return { ...call, user };
   return problem(
     'there is no --user for this command here',
-    'leave --user out; get, put, del, txn, lease, compact, alarm, auth, user and role take it',
+    'leave --user out; get, put, del, txn, lease, compact, defrag, alarm, auth, user and role take it',
   );
 }
 

@@ -57,7 +57,7 @@ export function applyRequest(store: Store, request: KvRequest, limits: KvLimits)
     case 'compact': {
       const error = compactionError(store, request.rev);
       if (error !== null) return refused(store, error);
-      return answered(compacted(store, request.rev), { op: 'done', rev: store.revision });
+      return answered(compacted(store, request.rev, limits), { op: 'done', rev: store.revision });
     }
     case 'leaseGrant': {
       const granted = grant(store, request, limits);
@@ -96,8 +96,8 @@ function write(store: Store, request: PutRequest | DeleteRequest | TxnRequest): 
   return answered({ ...written(store, writing), leases: ledger.leases }, response);
 }
 
-function compacted(store: Store, revision: number): Store {
-  const next = { ...store, ...compact(store, revision) };
+function compacted(store: Store, revision: number, limits: KvLimits): Store {
+  const next = { ...store, ...compact(store, revision, limits.losesDeletion ?? false) };
   const kept = new Set([...next.changes]);
   let bytes = 0;
   for (const change of store.changes) if (!kept.has(change)) bytes += sizeOf(change.kv);

@@ -16,6 +16,7 @@ import {
   USER_EXISTS,
   USER_NOT_FOUND,
 } from '../sim/errors';
+import { leaseOf } from './leases';
 import type { Auth, AuthRequest, KvRequest, Permission, Store } from './types';
 
 const ROOT = 'root';
@@ -84,22 +85,35 @@ function login(
 
 /** Why whoever holds a token may not do this; null = he may (etcdserver apply_auth.go). */
 export function permissionError(
-  { auth }: Store,
-  request: KvRequest,
+  store: Store,
+  request: Judged,
   token: string | null,
 ): RpcError | null {
+  const { auth } = store;
   if (!auth.enabled || request.op === 'authLogin' || request.op === 'alarm') return null;
-  if (token === null) return USER_EMPTY;
+  // Revoking a lease deletes its keys (checkLeasePuts).
+  const leased =
+    request.op === 'leaseRevoke' ? [...(leaseOf(store, request.id)?.keys.keys() ?? [])] : [];
+  const isOpen = OPEN.includes(request.op) && leased.length === 0;
+  if (token === null) return isOpen ? null : USER_EMPTY;
   const name = auth.tokens.get(token);
   if (name === undefined) return INVALID_TOKEN;
   const user = auth.users.get(name);
   if (user === undefined) return PERMISSION_DENIED;
-  if (user.roles.includes(ROOT)) return null;
+  if (isOpen || user.roles.includes(ROOT)) return null;
   const held = user.roles.flatMap((role) => auth.roles.get(role) ?? []);
-  return mayDo(held, request) ? null : PERMISSION_DENIED;
+  const may =
+    request.op === 'leaseRevoke'
+      ? leased.every((key) => holds(held, 'WRITE', { key, end: '' }))
+      : mayDo(held, request);
+  return may ? null : PERMISSION_DENIED;
 }
 
-function mayDo(held: readonly Permission[], request: KvRequest): boolean {
+type Judged = KvRequest | { readonly op: 'defrag' };
+/** Nobody has to log in for these, unless they touch keys. */
+const OPEN: readonly Judged['op'][] = ['compact', 'leaseGrant', 'leaseRevoke'];
+
+function mayDo(held: readonly Permission[], request: Judged): boolean {
   switch (request.op) {
     case 'range':
       return holds(held, 'READ', request);
@@ -115,11 +129,8 @@ function mayDo(held: readonly Permission[], request: KvRequest): boolean {
         request.compare.every((compare) => holds(held, 'READ', compare)) &&
         [...request.success, ...request.failure].every((op: TxnOp) => mayDo(held, op))
       );
-    case 'leaseGrant':
-    case 'leaseRevoke':
-      return true;
     default:
-      // Users, roles, compaction and the rest are for root (v3rpc, isAdmin).
+      // Users, roles and defragmentation are for root (v3rpc, isAdmin).
       return false;
   }
 }

@@ -154,6 +154,8 @@ export interface KvLimits {
   readonly quota: number;
   /** Shortest time to live that a lease is granted, in seconds. */
   readonly minLeaseTtl: number;
+  /** 3.4: a compaction forgets a deletion at its own revision. */
+  readonly losesDeletion?: true;
 }
 
 const LOCAL = new Set<string>([

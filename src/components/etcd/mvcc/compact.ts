@@ -13,16 +13,18 @@ export function compactionError(store: Mvcc, revision: number): RpcError | null 
 
 /**
  * Forgets what no read at `revision` or later can see: of each key its versions before the newest one at or
- * before that revision, and that one too when it is a deletion (mvcc key_index.go, compact).
+ * before that revision, and that one too when it is a deletion (mvcc key_index.go, compact). A watch from that very
+ * revision still hears of a deletion in it, unless this is a release that `losesDeletion` (etcd#18089).
  */
-export function compact(store: Mvcc, revision: number): Mvcc {
+export function compact(store: Mvcc, revision: number, losesDeletion: boolean): Mvcc {
   const kept: [string, KeyHistory][] = [];
   for (const [key, history] of store.keys) {
     const rest = compactHistory(history, revision);
     if (rest !== null) kept.push([key, rest]);
   }
   const keys = SortedMap.of(kept);
-  const isKept = ({ kv }: Change) => kv.mod > revision || holds(keys.get(kv.key), kv);
+  const isKept = ({ kv }: Change) =>
+    kv.mod >= revision + Number(losesDeletion) || holds(keys.get(kv.key), kv);
   return {
     ...store,
     compacted: revision,

@@ -1,8 +1,10 @@
+import { isLocal } from '../kv/types';
 import type { TxnOp, TxnRequest } from '../mvcc/types';
 import type { MemberTurn, Operation, ResponseBody, Waiting } from '../types';
 import {
   DEADLINE_EXCEEDED,
   LEADER_CHANGED,
+  NO_LEADER,
   type RpcError,
   TIMEOUT,
   TIMEOUT_CONNECTION_LOST,
@@ -64,7 +66,11 @@ function requestTimeout(turn: MemberTurn): number {
 export function expire(turn: MemberTurn, id: string): void {
   const waiting = turn.member.waiting.find((candidate) => candidate.id === id);
   if (waiting === undefined) return;
-  answer(turn, id, { ok: false, value: null, error: timeoutText(turn, waiting) });
+  const { operation, stage } = waiting;
+  // Only a leader knows how long a lease has left, so nothing was proposed (v3_server.go, waitLeader).
+  if (stage === 'blocked' && operation.op === 'kv' && isLocal(operation.kv))
+    answer(turn, id, refusalOf({ grpc: 'Unavailable', message: NO_LEADER }));
+  else answer(turn, id, { ok: false, value: null, error: timeoutText(turn, waiting) });
 }
 
 /** Answers a waiting request, if it still waits. */
@@ -113,9 +119,8 @@ export function retryRead(turn: MemberTurn, id: string): void {
   if (waiting !== undefined) beginRead(turn, waiting);
 }
 
-/** Since 3.5 a change of leader ends the reads that wait for their index (ErrLeaderChanged). */
+/** A change of leader ends the reads that wait for their index (ErrLeaderChanged). */
 export function abandonReads(turn: MemberTurn): void {
-  if (!turn.member.config.retriesReads) return;
   for (const waiting of turn.member.waiting) {
     if (waiting.stage !== 'reading') continue;
     answer(turn, waiting.id, { ok: false, value: null, error: LEADER_CHANGED });

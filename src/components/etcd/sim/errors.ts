@@ -8,7 +8,7 @@ export const TIMEOUT_LEADER_FAILURE =
 /** rpctypes.ErrGRPCTimeoutDueToConnectionLost. */
 export const TIMEOUT_CONNECTION_LOST =
   'etcdserver: request timed out, possibly due to connection lost';
-/** rpctypes.ErrGRPCLeaderChanged, since 3.5. */
+/** rpctypes.ErrGRPCLeaderChanged. */
 export const LEADER_CHANGED = 'etcdserver: leader changed';
 /** rpctypes.ErrGRPCNotLeader. */
 export const NOT_LEADER = 'etcdserver: not leader';
@@ -52,6 +52,7 @@ export const NO_SPACE: RpcError = {
 /** The key-value store refuses with a code as well (etcd api/v3rpc/rpctypes/error.go). */
 const rpc = (grpc: GrpcCode, message: string): RpcError => ({ grpc, message });
 
+export const NOT_FOR_LEARNER = rpc('Unavailable', 'etcdserver: rpc not supported for learner');
 export const EMPTY_KEY = rpc('InvalidArgument', 'etcdserver: key is not provided');
 export const KEY_NOT_FOUND = rpc('InvalidArgument', 'etcdserver: key not found');
 export const VALUE_PROVIDED = rpc('InvalidArgument', 'etcdserver: value is provided');

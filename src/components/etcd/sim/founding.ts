@@ -48,8 +48,12 @@ function memberConfig(spec: EtcdSpec, name: string, seed: number): MemberConfig 
   };
 }
 
-function limitsOf({ quota, tick, electionTicks }: EtcdSpec): KvLimits {
-  return { quota, minLeaseTtl: minLeaseTtl(tick * electionTicks) };
+function limitsOf({ quota, tick, electionTicks, preset }: EtcdSpec): KvLimits {
+  return {
+    quota,
+    minLeaseTtl: minLeaseTtl(tick * electionTicks),
+    ...(preset === 'etcd-3.4' && { losesDeletion: true }),
+  };
 }
 
 function raftOptions(spec: EtcdSpec, name: string, seed: number): RaftOptions {

@@ -6,7 +6,7 @@ import { askLeader, Ledger, leaseOf } from '../kv/leases';
 import { requestError } from '../kv/requestError';
 import type { Applied, KvRequest, LocalRequest, LocalResponse, Store } from '../kv/types';
 import { isLocal, sizeOfRequest } from '../kv/types';
-import { closeWatch, openWatch, tellProgress } from '../kv/watch';
+import { closeWatch, openWatch, refuseWatch, tellProgress } from '../kv/watch';
 import { hex } from '../kv/words';
 import { changesFrom } from '../mvcc/compact';
 import { range, revisionError } from '../mvcc/keys';
@@ -27,7 +27,7 @@ import {
 } from './answers';
 import { read } from './database';
 import type { RpcError } from './errors';
-import { NO_LEADER, NO_SPACE, NOT_LEADER, PROPOSAL_DROPPED } from './errors';
+import { NO_LEADER, NO_SPACE, NOT_FOR_LEARNER, NOT_LEADER, PROPOSAL_DROPPED } from './errors';
 import { noteServer, raftInput } from './memberTurn';
 
 /** What a member's server does with requests: from their arrival to what is answered. */
@@ -46,6 +46,12 @@ export function receive(turn: MemberTurn, request: RequestBody): void {
     return;
   }
   const { operation } = request;
+  const { raft, config } = turn.member;
+  if (raft.config.learners.includes(config.name) && !isForLearner(operation)) {
+    if (operation.op === 'kv' && operation.kv.op === 'watch') refuseWatch(turn, request);
+    else respond(turn, request, refusalOf(NOT_FOR_LEARNER));
+    return;
+  }
   if (operation.op === 'kv') {
     serve(turn, request, operation);
     return;
@@ -56,6 +62,14 @@ export function receive(turn: MemberTurn, request: RequestBody): void {
   }
   if (operation.op === 'put') propose(turn, wait(turn, request, 'blocked'));
   else beginRead(turn, wait(turn, request, 'reading'));
+}
+
+/** v3rpc/util.go, isRPCSupportedForLearner. */
+function isForLearner(operation: Operation): boolean {
+  if (operation.op !== 'kv')
+    return operation.op === 'get' && operation.consistency !== 'linearizable';
+  const { kv } = operation;
+  return kv.op === 'status' || (kv.op === 'range' && kv.serializable);
 }
 
 /** Serializable: the local store as it is. Leader-local: the same, but only while this member believes that it leads. */
@@ -205,9 +219,12 @@ function serveLocally(
     case 'members':
       say({ op: 'members', rev: store.revision, members: membersOf(turn) });
       return;
-    case 'defrag':
-      beginDefrag(turn, asked);
+    case 'defrag': {
+      const refusal = permissionError(store, request, operation.token ?? null);
+      if (refusal === null) beginDefrag(turn, asked);
+      else respond(turn, asked, refusalOf(refusal));
       return;
+    }
     case 'watch':
       openWatch(turn, asked, request);
       return;
