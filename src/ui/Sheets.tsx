@@ -6,7 +6,7 @@ import { lessonStepAt } from '../store/steps';
 import { type State, select } from '../store/store';
 import { useAsked } from './asking';
 import { Drawing } from './Drawing';
-import { blend, drawMarks, type Mark, word } from './marks';
+import { blend, drawMarks, highlighted, type Mark, word } from './marks';
 import { useOrrery, useOrreryState } from './orrery';
 
 /** A figure of a few objects as sheets with words on them. It is set twice, wide and narrow, and enlarged to its room. */
@@ -66,11 +66,10 @@ function staged(sheets: Sheets, { instant, size, room, show, glide, lang, select
     : from;
   const left = (room.x + room.width / 2) / scale - paper.width / 2;
   const top = (room.y + room.height / 2) / scale - paper.height / 2;
-  const marks = blend(from, to, glide?.share ?? 0).map((mark) => ({
+  const marks = highlighted(blend(from, to, glide?.share ?? 0), selection).map((mark) => ({
     ...mark,
     x: mark.x + left,
     y: mark.y + top,
-    look: mark.is?.entity === selection ? `${mark.look} lit` : mark.look,
   }));
   return { scale, marks: { width: size.width / scale, height: size.height / scale, marks } };
 }

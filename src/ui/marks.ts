@@ -72,6 +72,83 @@ export function word(text: string, x: number, y: number, size: number, look = ''
   return { text, x, y, size, look };
 }
 
+/** One that can be clicked, and then says `label`. */
+export function mark(
+  key: string,
+  look: string,
+  at: Area,
+  label: string,
+  words: Word[] = [],
+  entity = key,
+): Mark {
+  return { ...at, key, look, layer: '', words, is: { entity, label } };
+}
+
+export function line(key: string, at: Area, look = ''): Mark {
+  return { ...at, key, look: `line ${look}`, layer: '' };
+}
+
+/** Those that have no layer yet get this one. */
+export function within(layer: string, marks: readonly Mark[]): Mark[] {
+  return marks.map((one) => ({ ...one, layer: one.layer || layer }));
+}
+
+/** Those of the entity that was clicked stand out. */
+export function highlighted(marks: readonly Mark[], entity: string | null): Mark[] {
+  return marks.map((one) =>
+    one.is?.entity === entity ? { ...one, look: `${one.look} lit` } : one,
+  );
+}
+
+/** A line of a sheet; `aside` stands at its right end. */
+export type Line = readonly [
+  text: string,
+  size: number,
+  look: string,
+  aside?: string,
+  look?: string,
+];
+
+const LEADING = 1.36;
+
+export function heightOf(lines: readonly Line[]): number {
+  return lines.reduce((sum, [, size]) => sum + size * LEADING, 0);
+}
+
+/** Names of pods differ at their ends, so the middle gives way. */
+export function cut(text: string, size: number, width: number, look: string): string {
+  let short = text;
+  for (let kept = text.length - 7; kept >= 0 && widthOf(short, size, look) > width; kept -= 1)
+    short = `${text.slice(0, kept)}…${text.slice(-5)}`;
+  return short;
+}
+
+/** A mark with its lines one under the other, each cut to its width. */
+export function sheet(
+  key: string,
+  look: string,
+  at: Area,
+  label: string,
+  lines: readonly Line[],
+): Mark {
+  const pad = look === 'plain' ? 0 : (lines[0]?.[1] ?? 0) > 16 ? 16 : 8;
+  const words = lines.flatMap(([text, size, style, aside = '', other = ''], i) => {
+    const y = (at.height - heightOf(lines) + size * LEADING) / 2 + heightOf(lines.slice(0, i));
+    const room = at.width - 2 * pad - (aside ? widthOf(aside, size, other) + 6 : 0);
+    return [
+      word(
+        cut(text, size, room, style),
+        style.includes('middle') ? at.width / 2 : pad,
+        y,
+        size,
+        style,
+      ),
+      ...(aside ? [word(aside, at.width - pad, y, size, `right ${other}`)] : []),
+    ];
+  });
+  return mark(key, look, at, label, words);
+}
+
 /** A machine's message: as many of its lines as the room holds, `step` apart. */
 export function printed(text: string, room: Area, size: number, step: number, look = 'mono') {
   const words = wrapped(text, size, room.width, look)

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
-import { drawMarks } from '../../../ui/marks';
+import { drawMarks, highlighted } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { toldLayers } from '../../../ui/Sheets';
 import type { PanelProps } from '../../panel';
@@ -44,7 +44,7 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
       .map(laid)
       .find((one) => one.height <= height + 1 && wordsIn(one) >= wordsIn(least)) ?? least;
   const lit = drawn.marks.find(({ is }) => is?.entity === chosen);
-  const marks = drawn.marks.map((one) => (one === lit ? { ...one, look: `${one.look} lit` } : one));
+  const marks = highlighted(drawn.marks, chosen);
   function onSelect(id: string | null): void {
     choose(id === chosen ? null : id);
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });

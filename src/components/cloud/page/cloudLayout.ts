@@ -2,13 +2,16 @@ import {
   type Area,
   area,
   fitted,
+  type Line,
+  line,
   type Mark,
   printed,
+  sheet,
   type Word,
   widthOf,
+  within,
   word,
 } from '../../../ui/marks';
-import { type Line, line, sheet, within } from '../../controllers/page/services/serviceLayout';
 import type { FlightView } from '../../network/types';
 import type { Band, BorderView, State, Thing } from '../inquiries';
 import { type CallName, PROVIDER, wareOf } from '../types';

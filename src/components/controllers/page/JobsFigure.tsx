@@ -2,10 +2,12 @@ import {
   type Area,
   area,
   fitted,
+  line,
   type Mark,
+  mark,
   printed,
-  type Word,
   widthOf,
+  within,
   word,
 } from '../../../ui/marks';
 import {
@@ -64,25 +66,6 @@ function layout(input: SheetInput): Mark[] {
   return show.has('minutes') && cron.missed.length > 0
     ? within('minutes', minutes(setting, cron))
     : within('schedule', latest(setting, cron));
-}
-
-function within(layer: string, marks: readonly Mark[]): Mark[] {
-  return marks.map((one) => ({ ...one, layer: one.layer || layer }));
-}
-
-function mark(
-  key: string,
-  look: string,
-  at: Area,
-  label: string,
-  words: Word[] = [],
-  entity = key,
-): Mark {
-  return { ...at, key, look, layer: '', words, is: { entity, label } };
-}
-
-function line(key: string, at: Area, look = ''): Mark {
-  return { ...at, key, look: `line ${look}`, layer: '' };
 }
 
 /** Its kind over its name; on a phone in one line. */

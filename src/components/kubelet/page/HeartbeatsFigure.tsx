@@ -4,7 +4,7 @@ import { obstacleToActing } from '../../../store/acting';
 import { select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
-import { drawMarks } from '../../../ui/marks';
+import { drawMarks, highlighted } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { NARROW, SheetFigure, type Sheets, toldLayers, WIDE } from '../../../ui/Sheets';
 import type { VigilView } from '../../controllers/views/vigil';
@@ -72,7 +72,7 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
     scrolls: true,
   });
   const lit = drawn.marks.find(({ is }) => is?.entity === chosen);
-  const marks = drawn.marks.map((one) => (one === lit ? { ...one, look: `${one.look} lit` } : one));
+  const marks = highlighted(drawn.marks, chosen);
   function onSelect(id: string | null): void {
     choose(id);
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });

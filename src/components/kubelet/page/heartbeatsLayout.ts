@@ -2,9 +2,10 @@ import {
   type Area,
   area,
   fitted,
+  line,
   type Mark,
+  mark,
   printed,
-  type Word,
   widthOf,
   word,
 } from '../../../ui/marks';
@@ -116,21 +117,6 @@ export function stripLayout(
     height: below(rows),
     marks: [...axis, ...marks].map((one): Mark => ({ span: LATE, ...one })),
   };
-}
-
-function mark(
-  key: string,
-  look: string,
-  at: Area,
-  label: string,
-  words: Word[] = [],
-  entity = key,
-): Mark {
-  return { ...at, key, look, layer: '', words, is: { entity, label } };
-}
-
-function line(key: string, at: Area, look = ''): Mark {
-  return { ...at, key, look: `line ${look}`, layer: '' };
 }
 
 function axisOf(setting: Setting, span: number, step: number, y: number): Mark[] {

@@ -5,7 +5,7 @@ import { select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
 import { Fields } from '../../../ui/card';
 import { Drawing } from '../../../ui/Drawing';
-import { drawMarks } from '../../../ui/marks';
+import { drawMarks, highlighted } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { toldLayers } from '../../../ui/Sheets';
 import type { Action } from '../../list';
@@ -47,9 +47,7 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
   const drawn = laid(
     [20, 18, 16].find((type) => width >= 46 * type && laid(type).height <= height) ?? 14,
   );
-  const marks = drawn.marks.map((one) =>
-    one.is?.entity === clicked ? { ...one, look: `${one.look} lit` } : one,
-  );
+  const marks = highlighted(drawn.marks, clicked);
   const rowOf = (entity: string) => rows.find((one) => has(one, idIn(entity)));
   // Nobody stands in for a row that has gone: a second Delete would hit a stranger.
   const row =

@@ -1,4 +1,15 @@
-import { type Area, area, type Mark, word, wrapped } from '../../../../ui/marks';
+import {
+  type Area,
+  area,
+  heightOf,
+  type Line,
+  line,
+  type Mark,
+  sheet,
+  within,
+  word,
+  wrapped,
+} from '../../../../ui/marks';
 import {
   NARROW,
   SheetFigure,
@@ -9,16 +20,7 @@ import {
 } from '../../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../panel';
 import type { NamespaceView } from '../../views/serviceViews';
-import {
-  type Hand,
-  heightOf,
-  type Line,
-  layoutService,
-  line,
-  sheet,
-  tie,
-  within,
-} from './serviceLayout';
+import { type Hand, layoutService, tie } from './serviceLayout';
 import { texts } from './serviceTexts';
 
 export const sheets: Sheets = {

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
-import { area, drawMarks } from '../../../../ui/marks';
+import { area, drawMarks, highlighted } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../panel';
 import { layoutNone, layoutService } from './serviceLayout';
@@ -37,8 +37,9 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   const [type, small] = share >= 290 ? [20, 16] : share >= 210 ? [16, 14] : [14, 12];
   const room = area(2, 2, width - 4, isNarrow ? 440 : Math.max(200, size.height - LINES));
   const hand = { say, type, small, isNarrow };
-  const marks = (service ? layoutService(service, room, hand) : layoutNone(room, hand)).map(
-    (mark) => (mark.is?.entity === clicked ? { ...mark, look: `${mark.look} lit` } : mark),
+  const marks = highlighted(
+    service ? layoutService(service, room, hand) : layoutNone(room, hand),
+    clicked,
   );
   const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
   function pick(entity: string | null): void {

@@ -1,4 +1,16 @@
-import { type Area, area, type Mark, widthOf, word, wrapped } from '../../../../ui/marks';
+import {
+  type Area,
+  area,
+  cut,
+  heightOf,
+  type Line,
+  line,
+  type Mark,
+  sheet,
+  widthOf,
+  within,
+  wrapped,
+} from '../../../../ui/marks';
 import type { Backend, ServiceView } from '../../views/serviceViews';
 import type { ServiceTexts } from './serviceTexts';
 
@@ -12,66 +24,10 @@ export interface Hand {
   readonly isNarrow: boolean;
 }
 
-/** A line of a sheet; `aside` stands at its right end. */
-export type Line = readonly [
-  text: string,
-  size: number,
-  look: string,
-  aside?: string,
-  look?: string,
-];
-
-const LEADING = 1.36;
-
-export function heightOf(lines: readonly Line[]): number {
-  return lines.reduce((sum, [, size]) => sum + size * LEADING, 0);
-}
-
-/** Names of pods differ at their ends, so the middle gives way. */
-function cut(text: string, size: number, width: number, look: string): string {
-  let short = text;
-  for (let kept = text.length - 7; kept >= 0 && widthOf(short, size, look) > width; kept -= 1)
-    short = `${text.slice(0, kept)}…${text.slice(-5)}`;
-  return short;
-}
-
-export function sheet(
-  key: string,
-  look: string,
-  at: Area,
-  label: string,
-  lines: readonly Line[],
-): Mark {
-  const pad = look === 'plain' ? 0 : (lines[0]?.[1] ?? 0) > 16 ? 16 : 8;
-  const words = lines.flatMap(([text, size, style, aside = '', other = ''], i) => {
-    const y = (at.height - heightOf(lines) + size * LEADING) / 2 + heightOf(lines.slice(0, i));
-    const room = at.width - 2 * pad - (aside ? widthOf(aside, size, other) + 6 : 0);
-    return [
-      word(
-        cut(text, size, room, style),
-        style.includes('middle') ? at.width / 2 : pad,
-        y,
-        size,
-        style,
-      ),
-      ...(aside ? [word(aside, at.width - pad, y, size, `right ${other}`)] : []),
-    ];
-  });
-  return { ...at, key, look, layer: '', words, is: { entity: key, label } };
-}
-
-export function line(key: string, at: Area, look = ''): Mark {
-  return { ...at, key, look: `line ${look}`, layer: '' };
-}
-
 /** From the right side of one to the left side of the other. */
 export function tie(key: string, from: Area, to: Area, look = ''): Mark {
   const [x, y] = [from.x + from.width, from.y + from.height / 2];
   return line(key, area(x, y, to.x - x, to.y + to.height / 2 - y), look);
-}
-
-export function within(layer: string, marks: readonly Mark[]): Mark[] {
-  return marks.map((one) => ({ ...one, layer: one.layer || layer }));
 }
 
 export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[] {
