@@ -7,8 +7,8 @@ metadata:
     en: Machines, routes, a load balancer and disks, and a provider that you can make slow, stingy or silent.
     ko: 머신과 라우트, 로드밸런서, 디스크가 있어요. 업체를 느리게 하거나 장애를 일으켜 보세요.
   topic: controllers
-# Long enough for a node's grace period and its pods' patience.
-until: 480s
+# Long enough for a node's grace period, its pods' patience and the six minutes before a disk is detached by force.
+until: 600s
 rate: 2
 poster: 32s
 panels: [cloud]

@@ -118,8 +118,8 @@ lesson:
     clauses:
       - en: The control plane is spread over three zones.
         ko: 컨트롤 플레인이 존 셋에 나뉘어 있어요.
-      - en: "`db-0` runs. `web` wants six pods, and is being updated to `web:2`."
-        ko: "`db-0`이 돌고, 파드 여섯인 `web`은 `web:2`로 바뀌는 중이에요."
+      - en: "`db-0` runs. `web` wants six pods, with extras while it updates to `web:2`."
+        ko: "`db-0`이 돌고, 파드 여섯인 `web`은 여분을 두고 `web:2`로 바뀌어요."
         when: 19900ms
     noteRef: C3
   - stop: { moment: cut, plus: 10ms }
@@ -177,8 +177,8 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: Each pod now shows what the API server believes of it.
-        ko: 파드마다 API 서버가 믿는 상태를 붙여 볼게요.
+      - en: Pods show the API server’s belief. It counts no `Terminating` ones.
+        ko: API 서버가 믿는 상태예요. `Terminating`은 세지 않아요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }

@@ -142,8 +142,8 @@ lesson:
     show: [machines, routes, loadBalancers, volumes, call]
     fly: [{ type: CloudCall, from: provisioner }, { type: CloudReply, to: provisioner }]
     clauses:
-      - en: A volume controller once ordered disks.
-        ko: 디스크는 예전에 볼륨 컨트롤러가 주문했어요.
+      - en: Outside this manager, a volume controller once ordered disks.
+        ko: 예전에는 이 매니저 밖의 볼륨 컨트롤러가 디스크를 주문했어요.
         when: { moment: claimed }
       - en: Today a separate program does, the CSI driver.
         ko: 지금은 별도 프로그램인 CSI 드라이버가 해요.

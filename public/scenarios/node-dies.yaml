@@ -117,8 +117,8 @@ lesson:
     facts:
       grace: &grace { field: seconds, of: noticed }
     clauses:
-      - en: Two waits add up to that. The first is {grace} seconds of silence.
-        ko: 두 번의 기다림을 합한 시간이에요. 먼저 {grace}초 동안 신호를 기다려요.
+      - en: Two waits come first. One is {grace} seconds of silence.
+        ko: 그 전에 두 번 기다려요. 먼저 {grace}초 동안 신호를 기다려요.
       - en: Only then is the node `NotReady`.
         ko: 그제야 노드는 `NotReady`가 돼요.
         when: { moment: noticed, plus: 2s }

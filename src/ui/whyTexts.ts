@@ -141,7 +141,7 @@ const en: WhyTexts = {
     objectHeld: (v) =>
       `${v.who} has deleted ${v.what}. It stays until its finalizers are taken off: ${v.finalizers}.`,
     objectUnconfirmed: (v) =>
-      `${v.who} has deleted ${v.what}. Its time is over, but no kubelet confirms its end. It stays until ${v.node} answers again. Deleting that node or tainting it out-of-service frees the pod too, but is safe only once its machine is off.`,
+      `${v.who} has deleted ${v.what}. Its time is over, but no kubelet confirms its end. It stays until ${v.node} answers again. Deleting that node or tainting it out-of-service frees the pod too, but is safe only once its machine is off. A successor with a zonal disk needs a node in that zone.`,
     objectGone: (v) => `${v.who} has deleted ${v.what}. Nothing is left of it.`,
   },
   reason: {
@@ -313,7 +313,7 @@ const ko: WhyTexts = {
     objectHeld: (v) =>
       `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 파이널라이저가 떨어질 때까지 남아요: ${v.finalizers}.`,
     objectUnconfirmed: (v) =>
-      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 지났지만 끝났다고 확인해 주는 kubelet이 없어요. ${v.node} 노드가 다시 답할 때까지 남아요. 노드를 지우거나 out-of-service 테인트를 붙여도 풀리지만, 머신이 꺼진 뒤에만 안전해요.`,
+      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 지났지만 끝났다고 확인해 주는 kubelet이 없어요. ${v.node} 노드가 다시 답할 때까지 남아요. 노드를 지우거나 out-of-service 테인트를 붙여도 풀리지만, 머신이 꺼진 뒤에만 안전해요. 디스크가 존에 묶여 있다면 새 파드에는 그 존의 노드가 필요해요.`,
     objectGone: (v) =>
       `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 이제 남은 것이 없어요.`,
   },

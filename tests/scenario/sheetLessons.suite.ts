@@ -284,7 +284,7 @@ test.each(SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', 
   expect(asked).not.toMatch(/Changes|no leader|unheard/);
   expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
   expect(taken).toMatch(/go on zone a .* etcd no leader .* zone b .*etcd leads/);
-  expect(taken).toMatch(/manager waits .* zone b .*manager works/);
+  expect(taken).toMatch(/manager standby .* zone b .*manager works/);
   expect(sent).toMatch(/Pending web\? .*zone b/);
   expect(doubted).toMatch(/^The API server counts 6 web zone a .* NotReady .*db-0 \?/);
   expect(truth).toMatch(/counts 6 web Really running [7-9] web /);

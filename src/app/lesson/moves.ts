@@ -88,8 +88,8 @@ export function createMoves(
       const isUnmarked = own !== undefined && awaitVerdict(step);
       const isAnswer = own !== undefined && questionOf(lessonOf()?.lesson[step - 1]) !== null;
       const isAhead = isUnmarked || isAnswer || questionOf(own) !== null;
-      // A question, its answer or a verdict is the next thing there is, also for somebody in a hurry.
-      if (isAhead && shown !== step) show(step, true);
+      // A question, its answer, a verdict or the closing is the next thing there is, also for somebody in a hurry.
+      if ((isAhead || own === undefined) && shown !== step) show(step, true);
       else if (isUnmarked || (isAhead && state !== 'over')) screening.finish();
       else show(step + 1);
     },

@@ -113,6 +113,18 @@ describe('a lesson', () => {
     expect(page.shown()).toMatchObject({ state: 'playing', millis: 0, shot: { told: 0 } });
   });
 
+  test('is not left before its closing has appeared', async () => {
+    const page = watched([still, moving, moving, moving, still]);
+    page.moves.goTo(3);
+    await page.arrive();
+    page.moves.next();
+    page.moves.next();
+    expect(page.hasEnded()).toBe(0);
+    await page.arrive();
+    page.moves.next();
+    expect(page.hasEnded()).toBe(1);
+  });
+
   test('pauses, and goes on from there', async () => {
     const page = watched();
     page.moves.goTo(3);

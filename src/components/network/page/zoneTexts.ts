@@ -28,7 +28,7 @@ const en = {
       'reaches no etcd with a leader. It stores nothing and hears no news.',
     ],
     works: ['works', 'works', 'is the copy that works.'],
-    standsBy: ['stands by', 'waits', 'may only work once it has taken the lease.'],
+    standsBy: ['stands by', 'standby', 'may only work once it has taken the lease.'],
     alone: [
       'unheard',
       'unheard',
