@@ -184,7 +184,7 @@ lesson:
           - if: { fact: stuck, above: 0 }
             text:
               en: The update even sends one to zone a, where it stays `Pending`.
-              ko: 업데이트는 존 a로도 하나 보내고, 그 파드는 `Pending`에 머물러요.
+              ko: 업데이트가 존 a로 보낸 파드 하나는 `Pending`에 머물러요.
           - text:
               en: The update goes on.
               ko: 업데이트는 이어져요.
