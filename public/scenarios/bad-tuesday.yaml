@@ -177,8 +177,8 @@ lesson:
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: Pods show the API server’s belief. It counts no `Terminating` ones.
-        ko: API 서버가 믿는 상태예요. `Terminating`은 세지 않아요.
+      - en: Pods now show their status in etcd. “?” means out of sight.
+        ko: etcd에 적힌 상태를 붙였어요. “?”는 볼 수 없다는 뜻이에요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
@@ -191,6 +191,7 @@ lesson:
     noteRef: C3
   - stop: 144s
     lasts: 3900ms
+    show: [parts, pods, clock, beliefs, doubt, count]
     through: [{ moment: evicted, plus: 11s }]
     facts:
       patience: { field: seconds, of: planned }
@@ -198,8 +199,8 @@ lesson:
       - en: Zone a turns `NotReady`.
         ko: 존 a가 `NotReady`가 돼요.
         when: { moment: noticed, plus: 1s }
-      - en: Its pods, set to wait only {patience} s, are evicted and replaced.
-        ko: "{patience}초만 기다리게 해 둔 파드들은 축출되고 대체돼요."
+      - en: Its pods wait only {patience} s and are evicted. `web` gets new ones.
+        ko: "파드는 {patience}초만 기다리다 축출되고, `web`은 새로 만들어요."
         when: 144s
     noteRef: S6
     ask:
@@ -219,11 +220,11 @@ lesson:
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: 144900ms
     answers: true
-    show: [parts, pods, clock, beliefs, truth]
+    show: [parts, pods, clock, beliefs, count, truth]
     facts:
       truth: { path: *real, at: 144900ms }
     clauses:
-      - en: "{truth} really run: `Terminating` ones too."
+      - en: "{truth} really run, some of them `Terminating`."
         ko: "`Terminating`인 것까지 실제로는 {truth}개가 돌아요."
       - en: In zone a no kubelet has heard that its pods should stop.
         ko: 존 a의 kubelet은 파드를 멈추라는 말을 듣지 못했어요.
@@ -242,7 +243,7 @@ lesson:
   - stop: { moment: reborn }
     lasts: 3900ms
     through: [{ moment: cleared, plus: 1s }]
-    show: [parts, pods, clock, beliefs, truth, stateful]
+    show: [parts, pods, clock, beliefs, count, truth, stateful]
     clauses:
       - en: Only `db-0` was never doubled.
         ko: "`db-0`만은 둘이 된 적이 없어요."

@@ -168,8 +168,8 @@ lesson:
       - en: The cluster loses its permission to see machines.
         ko: 클러스터의 계정이 머신을 볼 권한을 잃어요.
         when: { moment: hidden }
-      - en: Now the answer is “no such machine”.
-        ko: 이제 답은 “그런 머신은 없다”예요.
+      - en: The provider gives no error, only “no such machine”.
+        ko: 업체는 오류 대신 “그런 머신은 없다”고 해요.
         when: { moment: denied }
     noteRef: L1
     ask:

@@ -286,6 +286,7 @@ test.each(SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', 
   expect(taken).toMatch(/go on zone a .* etcd no leader .* zone b .*etcd leads/);
   expect(taken).toMatch(/manager standby .* zone b .*manager works/);
   expect(sent).toMatch(/Pending web\? .*zone b/);
+  expect(sent).not.toMatch(/counts/);
   expect(doubted).toMatch(/^The API server counts 6 web zone a .* NotReady .*db-0 \?/);
   expect(truth).toMatch(/counts 6 web Really running [7-9] web /);
   expect(healed).toMatch(

@@ -22,7 +22,7 @@ export const sheets: Sheets = {
     ko: ['존이 없어요.', '노드는 라벨로 자기 존을 알려요.'],
   },
   isOfFrame: true,
-  live: ['parts', 'pods', 'changes', 'clock', 'beliefs', 'truth', 'schedulers'],
+  live: ['parts', 'pods', 'changes', 'clock', 'beliefs', 'count', 'truth', 'schedulers'],
   paperFor: ({ width, height }) => ({
     ...PHONE,
     width: Math.max(PHONE.width, Math.min(640, (PHONE.height * width) / height)),
@@ -213,7 +213,7 @@ function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
     },
     tally(
       'counted',
-      'beliefs',
+      'count',
       'leaf',
       ({ said }) => said?.isEnding === false && ['Pending', 'Running'].includes(said.phase),
     ),

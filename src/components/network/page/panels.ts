@@ -13,8 +13,9 @@ export const network = panel({
 });
 
 /**
- * Zones with their parts of the control plane and their nodes. `beliefs` = what the API server says of each pod, `truth`
- * = how many really run, `doubt` hides whether those behind a cut do, `stateful` counts a StatefulSet's pods instead.
+ * Zones with their parts of the control plane and their nodes. `beliefs` = what the API server says of each pod, `count`
+ * = how many it counts, `truth` = how many really run, `doubt` hides whether those behind a cut do,
+ * `stateful` counts a StatefulSet's pods instead.
  */
 export const zones = figure({
   name: 'zones',
@@ -25,6 +26,7 @@ export const zones = figure({
     'clock',
     'beliefs',
     'doubt',
+    'count',
     'truth',
     'stateful',
     'schedulers',
