@@ -3,11 +3,11 @@ import { parseArgs } from 'node:util';
 import { stringify } from 'yaml';
 import { compareJudges } from './fuzz/checker';
 import { playWorld } from './fuzz/raft';
-import { randomDocument, type SwitchedOff, WORLD_SECONDS } from './fuzz/world';
+import { randomDocument, type SwitchedOff, type Wires, WORLD_SECONDS } from './fuzz/world';
 import type { Io } from './io';
 
 /** `npm run fuzz -- AREA …`: random worlds with invariants checked after every event, or random histories for the judges. Exit 1 when something is broken that must hold. */
-const USAGE = `usage: npm run fuzz -- raft [--runs N] [--seed S] [--off ownTermCommit|oneVotePerTerm|persistBeforeAnswer]
+const USAGE = `usage: npm run fuzz -- raft [--runs N] [--seed S] [--network raw|connections] [--off ownTermCommit|oneVotePerTerm|persistBeforeAnswer]
        npm run fuzz -- checker [--runs N] [--seed S]
 
   raft       random worlds; invariants are checked after every event
@@ -15,9 +15,11 @@ const USAGE = `usage: npm run fuzz -- raft [--runs N] [--seed S] [--off ownTermC
 
   --runs N   how many worlds or histories (default 100)
   --seed S   seed of the first one (default 1)
+  --network  raw: packets are lost, doubled and reordered; connections: TCP on top of that (default: both)
   --off R    switch a safety rule off; the search then must find a broken invariant
 `;
 const AREAS = ['raft', 'checker'];
+const WIRES: readonly Wires[] = ['raw', 'connections'];
 const RULES = ['none', 'ownTermCommit', 'oneVotePerTerm', 'persistBeforeAnswer'];
 
 export async function fuzz(args: readonly string[], io: Io): Promise<number> {
@@ -27,12 +29,15 @@ export async function fuzz(args: readonly string[], io: Io): Promise<number> {
     options: {
       runs: { type: 'string', default: '100' },
       seed: { type: 'string', default: '1' },
+      network: { type: 'string' },
       off: { type: 'string', default: 'none' },
     },
   });
   const runs = Number(values.runs);
   const first = Number(values.seed);
+  const wires = WIRES.filter((one) => one === (values.network ?? one));
   if (
+    wires.length === 0 ||
     !AREAS.includes(positionals[0] ?? '') ||
     !(runs > 0) ||
     !Number.isInteger(first) ||
@@ -44,19 +49,29 @@ export async function fuzz(args: readonly string[], io: Io): Promise<number> {
   if (positionals[0] === 'checker') return judgesAgree(runs, first, io);
   // Checked just above.
   const off = values.off as SwitchedOff;
-  return off === 'none' ? keepsInvariants(runs, first, io) : breaksInvariants(runs, first, off, io);
+  return off === 'none'
+    ? keepsInvariants(runs, first, wires, io)
+    : breaksInvariants(runs, first, off, io);
 }
 
-async function keepsInvariants(runs: number, first: number, io: Io): Promise<number> {
+async function keepsInvariants(
+  runs: number,
+  first: number,
+  wires: readonly Wires[],
+  io: Io,
+): Promise<number> {
   let broken = 0;
   let events = 0;
-  for (let seed = first; seed < first + runs; seed += 1) {
-    const result = await playWorld(seed, 'none');
+  const worlds = wires.flatMap((one) =>
+    Array.from({ length: runs }, (_, i) => [first + i, one] as const),
+  );
+  for (const [seed, network] of worlds) {
+    const result = await playWorld(seed, 'none', network);
     events += result.events;
     if (result.violations.length === 0 && result.failure === null) continue;
     broken += 1;
-    const file = `fuzz-${seed}.yaml`;
-    writeFileSync(file, stringify(randomDocument(seed, 'none')));
+    const file = `fuzz-${seed}-${network}.yaml`;
+    writeFileSync(file, stringify(randomDocument(seed, 'none', network)));
     const what =
       result.failure ??
       result.violations
@@ -68,7 +83,7 @@ async function keepsInvariants(runs: number, first: number, io: Io): Promise<num
     io.out(`world ${seed} is broken:\n  ${what}\n  replay it with: npm run sim -- ${file}\n`);
   }
   io.out(
-    `${runs} worlds of ${WORLD_SECONDS} s, ${events} events\n${runs - broken} passed, ${broken} failed\n`,
+    `${runs} worlds of ${WORLD_SECONDS} s (${wires.join(' and again with ')}), ${events} events\n${worlds.length - broken} passed, ${broken} failed\n`,
   );
   return broken > 0 ? 1 : 0;
 }

@@ -7,7 +7,7 @@ import type { Component, Pending, Slot } from '../kernel/types';
 import type { ActionBody, ClusterScript, ClusterSystem, ClusterWorld, Parts } from './contract';
 import { isMemberId } from './etcd/members';
 import type { RaftWitness } from './etcd/raft/invariants';
-import { startWitness, witness } from './etcd/raft/invariants';
+import { startWitness, witnessIn } from './etcd/raft/invariants';
 import type { MemberState } from './etcd/types';
 import { processKinds, verbOf } from './list';
 import { aroundOf, kindOf, machineOf, resolveAddress } from './machines';
@@ -59,9 +59,11 @@ export function clusterSystem(
       const before = change.before as MemberState;
       const after = change.after as MemberState;
       if (before.raft === after.raft) return seen;
-      return witness(seen as RaftWitness, {
+      const { identity } = after.disk;
+      if (identity === null) return seen;
+      return witnessIn(seen as RaftWitness, identity.lineage, {
         id: after.config.name,
-        before: before.raft,
+        before: before.disk.identity === identity ? before.raft : null,
         after: after.raft,
         restarted: before.status !== 'stopped' && after.status === 'stopped',
         event: change.event.id,

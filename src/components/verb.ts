@@ -69,7 +69,7 @@ export interface Text {
   readonly ko: string;
 }
 
-interface Refusal {
+export interface Refusal {
   readonly message: string;
   readonly remedy: string;
   /** The field that is at fault; absent = all of them together. */

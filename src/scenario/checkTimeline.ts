@@ -1,4 +1,5 @@
 import { HAND } from '../components/client/types';
+import { refusalOfCtl } from '../components/etcd/ctl/parseCtl';
 import { addedMembers } from '../components/etcd/names';
 import type { LabSpec } from '../components/laboratory/types';
 import type { Action } from '../components/list';
@@ -11,6 +12,8 @@ import { type Finding, finding, type Path } from './findings';
 import type { Scenario, TimelineEntry } from './types';
 
 /** The timeline: its times lie in the run, and it names only members and clients that are there. */
+
+const REMOVING: readonly Action['do'][] = ['removeMember', 'etcdctl', 'startMember'];
 
 export function checkTimeline(scenario: Scenario): Finding[] {
   const { timeline, until, cluster } = scenario;
@@ -41,7 +44,14 @@ export function checkTimeline(scenario: Scenario): Finding[] {
         );
       names.add(entry.name);
     }
-    if (entry.action.do === 'addMember' && [...founding, ...added].includes(entry.action.member)) {
+    // A member that was removed may come back under its name, and one that was refused be asked for again.
+    const mayBeGone = (name: string) =>
+      added.includes(name) || perhapsBefore(timeline, i).some((one) => REMOVING.includes(one.do));
+    if (
+      entry.action.do === 'addMember' &&
+      founding.includes(entry.action.member) &&
+      !mayBeGone(entry.action.member)
+    ) {
       found.push(
         finding(
           [...path, 'member'],
@@ -121,7 +131,11 @@ export function checkAction(action: Action, known: Known, path: Path): Finding[]
   // Only members lead and follow.
   const roles = verb.takesRoles && known.lab === null ? ['leader', 'follower'] : [];
   const members = [...known.members, ...roles];
-  const refusal = verb.refuses(action, known.lab, known.kube);
+  const refusal =
+    action.do === 'etcdctl'
+      ? // Not in the verb's record: every run would then fetch all of etcdctl.
+        refusalOfCtl(action.command, known.members)
+      : verb.refuses(action, known.lab, known.kube);
   return [
     ...(refusal === null
       ? []

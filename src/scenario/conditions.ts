@@ -18,10 +18,16 @@ export function compileCondition(condition: Condition, watched: Watched): Holds 
   if (after === '') return holds;
   return (event, world) => {
     const fired = world.script.fired[after];
-    return (
-      fired !== undefined && event.id > fired.event && event.at >= fired.at && holds(event, world)
-    );
+    if (fired === undefined || event.id <= fired.event || event.at < fired.at) return false;
+    return (event.at > fired.at || isCarriedOut(fired.event, world)) && holds(event, world);
   };
+}
+
+/** An entry of the timeline tells those whom it concerns one after the other, within its instant. */
+function isCarriedOut(entry: number, { queue }: ClusterWorld): boolean {
+  for (const { kind, to, causes } of queue.items())
+    if (kind === 'action' && to !== '' && causes.includes(entry)) return false;
+  return true;
 }
 
 function compileKind(condition: Condition, watched: Watched): Holds {

@@ -20,7 +20,7 @@ export interface Outcome
 
 /** Of what a run does not have. */
 const NOTHING: Omit<Outcome, 'events'> = {
-  etcd: { leaderCount: 0, leader: '', term: 0, members: {} },
+  etcd: { leaderCount: 0, leader: '', term: 0, voters: 0, quorum: 0, members: {} },
   clients: {},
   raft: { violations: 0, broken: [] },
   lab: {},

@@ -3,7 +3,7 @@ import { partsOf } from '../../components/list';
 import { runUntil } from '../../kernel/run';
 import { ModelError } from '../../kernel/step';
 import { compile } from '../../scenario/compile';
-import { randomScenario, type SwitchedOff } from './world';
+import { randomScenario, type SwitchedOff, type Wires } from './world';
 
 /** What a random world has shown. */
 interface WorldResult {
@@ -18,8 +18,12 @@ interface WorldResult {
 }
 
 /** Plays one world to its end, or to the first broken invariant; they are checked after every event. */
-export async function playWorld(seed: number, off: SwitchedOff): Promise<WorldResult> {
-  const scenario = randomScenario(seed, off);
+export async function playWorld(
+  seed: number,
+  off: SwitchedOff,
+  wires?: Wires,
+): Promise<WorldResult> {
+  const scenario = randomScenario(seed, off, wires);
   const { system, world } = compile(
     { scenario, seed, actions: [] },
     await partsOf(scenario.cluster),

@@ -10,11 +10,14 @@ import type { Scenario, TimelineEntry } from '../../scenario/types';
  */
 export type SwitchedOff = 'none' | keyof EtcdSpec['rules'];
 
+/** Bare packets that are lost, doubled and reordered, or TCP connections over them. */
+export type Wires = 'raw' | 'connections';
+
 /** Model time of one world. */
 export const WORLD_SECONDS = 20;
 
 /** A document for `readDocument`; the same seed and switch give the same world. */
-export function randomDocument(seed: number, off: SwitchedOff): unknown {
+export function randomDocument(seed: number, off: SwitchedOff, wires: Wires = 'raw'): unknown {
   const dice = new Dice(seed);
   const members = dice.pick([3, 4, 5, 7]);
   // Without a safety rule trouble needs crashes at short intervals and slow disks: biased generation.
@@ -45,6 +48,8 @@ export function randomDocument(seed: number, off: SwitchedOff): unknown {
         rules: off === 'none' ? {} : { [off]: false },
         snapshotCount: dice.pick([20, 100, 100_000]),
         snapshotCatchUp: dice.pick([2, 10]),
+        // In so much trouble the check lets few changes through; Raft must be safe without it.
+        strictReconfigCheck: seed % 4 === 0,
       },
       network: {
         latency: dice.pick([
@@ -56,7 +61,7 @@ export function randomDocument(seed: number, off: SwitchedOff): unknown {
         duplicate: dice.pick([0, 0.05]),
         reorder: dice.chance(0.4),
         // Raft is safe whatever the network does, not only on connections.
-        raw: true,
+        raw: wires === 'raw',
       },
       clients: [
         {
@@ -76,13 +81,13 @@ export function randomDocument(seed: number, off: SwitchedOff): unknown {
         },
       ],
     },
-    timeline: timeline(dice, names, off),
+    timeline: [...timeline(dice, names, off), ...(hunting ? [] : replacements(dice, names))],
   };
 }
 
 /** The world of a seed, ready to run. */
-export function randomScenario(seed: number, off: SwitchedOff): Scenario {
-  const read = readDocument(randomDocument(seed, off));
+export function randomScenario(seed: number, off: SwitchedOff, wires?: Wires): Scenario {
+  const read = readDocument(randomDocument(seed, off, wires));
   if ('scenario' in read) return read.scenario;
   throw new Error(`the generator wrote an invalid world: ${JSON.stringify(read.findings[0])}`);
 }
@@ -164,6 +169,19 @@ function timeline(dice: Dice, names: readonly string[], off: SwitchedOff): objec
         Number.parseInt(a.entry.at, 10) - Number.parseInt(b.entry.at, 10) || a.order - b.order,
     )
     .map(({ entry }) => entry);
+}
+
+/** A founder that is told of its removal may lose its disk and come back under its name, as another member. */
+function replacements(dice: Dice, names: readonly string[]): object[] {
+  const member = dice.pick(names);
+  const when = { event: { type: 'exited', member } };
+  const at = `${dice.between(1_000, 10_000)}ms`;
+  if (!dice.chance(0.5)) return [];
+  return [
+    { at, do: 'removeMember', member },
+    { when, do: 'wipe', target: member },
+    { when, do: 'addMember', member, learner: dice.chance(0.5) },
+  ];
 }
 
 /** Within the run. */

@@ -4,7 +4,6 @@ import type { Described, Seen } from '../contract';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import { hex, wordsOf } from '../etcd/kv/words';
 import { short } from '../explanation';
-import { labelOf } from './sim/client';
 import { describeStream, describeTalk, flightOfTalk, quiet, say } from './talk';
 import type { ClientState, ClientView, ClientWatch, RunningView } from './types';
 
@@ -60,7 +59,7 @@ export function viewClient(id: string, state: ClientState): ClientView {
     name: state.spec.name,
     operations: [...state.done, ...state.waiting].slice(-16).map((one) => ({
       id: one.number,
-      label: labelOf(one.operation),
+      label: one.label,
       member: one.to.slice('etcd/'.length),
       sentAt: one.sentAt,
       outcome: one.outcome,
@@ -74,8 +73,25 @@ export function viewClient(id: string, state: ClientState): ClientView {
   return view;
 }
 
-function runningOf({ watches, keepAlives }: ClientState): readonly RunningView[] {
+function runningOf({
+  watches,
+  keepAlives,
+  commands,
+  waiting,
+}: ClientState): readonly RunningView[] {
+  const goingOn = commands.filter(({ number }) => waiting.every((one) => one.number !== number));
   return [
+    ...goingOn.map(
+      ({ number, label, to }): RunningView => ({
+        id: `command ${number}`,
+        label,
+        member: to.slice('etcd/'.length),
+        state: 'open',
+        heard: 0,
+        revision: 0,
+        error: '',
+      }),
+    ),
     ...watches.map(watchView),
     ...keepAlives.map(
       ({ lease, to }): RunningView => ({
@@ -110,7 +126,12 @@ export interface ClientOutcome {
   readonly unknown: number;
   readonly waiting: number;
   /** The newest answer, verbatim. */
-  readonly last: { readonly label: string; readonly outcome: string; readonly text: string };
+  readonly last: {
+    readonly label: string;
+    readonly outcome: string;
+    readonly text: string;
+    readonly code: string;
+  };
   /** By their order, from 1. */
   readonly watches: Readonly<Record<string, WatchOutcome>>;
 }
@@ -135,8 +156,8 @@ export function outcomeOfClient(state: ClientState): ClientOutcome {
     waiting: waiting.length,
     last:
       newest === undefined
-        ? { label: '', outcome: '', text: '' }
-        : { label: labelOf(newest.operation), outcome: newest.outcome, text: newest.text },
+        ? { label: '', outcome: '', text: '', code: '' }
+        : { label: newest.label, outcome: newest.outcome, text: newest.text, code: newest.code },
     watches: Object.fromEntries(
       watches.map(({ state, to, request, count, delivered, events, error }, i) => [
         i + 1,

@@ -1,5 +1,7 @@
 import type { Component } from '../../kernel/types';
 import type { SimPart } from '../contract';
+import { releaseOf } from '../etcd/members';
+import type { EtcdSpec } from '../etcd/types';
 import { askingClients } from './names';
 import { outcomeOfClient, viewClient } from './observe';
 import { client as reacting } from './sim/client';
@@ -13,12 +15,12 @@ export const client: SimPart = {
   found: ({ clients, etcd }, _seed, later) => [
     ...clients.map((spec) => ({
       id: `client/${spec.name}`,
-      state: clientState(spec, etcd.members),
+      state: clientState(spec, etcd),
       starts: true,
     })),
     ...later.map((name) => ({
       id: `client/${name}`,
-      state: clientState(handClient(name), etcd.members),
+      state: clientState(handClient(name), etcd),
       starts: false,
     })),
   ],
@@ -53,10 +55,13 @@ function handClient(name: string): ClientSpec {
   };
 }
 
-function clientState(spec: ClientSpec, members: readonly string[]): ClientState {
+function clientState(spec: ClientSpec, etcd: EtcdSpec): ClientState {
   return {
     spec,
-    members,
+    release: releaseOf(etcd),
+    commands: [],
+    files: [],
+    members: etcd.members,
     sent: 0,
     looped: 0,
     waiting: [],

@@ -1,14 +1,21 @@
 import type { DroppedBody } from '../../kernel/effects';
 import type { Body, SimEvent } from '../../kernel/types';
 import type { Described, FlightWords } from '../contract';
-import { printAnswer } from '../etcd/ctl/printAnswer';
 import type { WatchResponseBody } from '../etcd/kv/types';
+import { wordsOf } from '../etcd/kv/words';
 import type { KeyValue } from '../etcd/mvcc/types';
-import type { RequestBody, ResponseBody } from '../etcd/types';
+import type { Operation, RequestBody, ResponseBody } from '../etcd/types';
 import { short } from '../explanation';
-import { labelOf } from './sim/client';
 
 /** What clients and members say to each other, in the words of the timeline: both ends tell it alike. */
+
+/** `put x=1`, `get x`. */
+export function labelOf(operation: Operation): string {
+  if (operation.op === 'kv') return wordsOf(operation.kv);
+  return operation.op === 'put'
+    ? `put ${operation.key}=${operation.value}`
+    : `get ${operation.key}`;
+}
 
 /** Requests and answers of clients. */
 export function labelOfTalk(body: RequestBody | ResponseBody): string {
@@ -65,12 +72,27 @@ export function flightOfTalk(body: Body): FlightWords | null {
     return { type, term: 0, label: said.label, reject: said.shape === 'error' };
   }
   if (!isTalk(body)) return null;
-  if (body.type === 'Response' && body.response !== undefined) {
-    const [label = ''] = printAnswer(body.response).split('\n');
-    return { type: 'Response', term: 0, label, reject: false };
-  }
+  if (body.type === 'Response' && body.response !== undefined)
+    return { type: 'Response', term: 0, label: gistOf(body.response), reject: false };
   const reject = body.type === 'Response' && !body.ok;
   return { type: body.type, term: 0, label: labelOfTalk(body), reject };
+}
+
+/** An answer in a word or two. */
+function gistOf(response: NonNullable<ResponseBody['response']>): string {
+  switch (response.op) {
+    case 'range':
+      return `${response.kvs.length} keys`;
+    case 'delete':
+      return `${response.deleted} deleted`;
+    case 'txn':
+      return response.succeeded ? 'SUCCESS' : 'FAILURE';
+    case 'leaseGrant':
+    case 'leaseTTL':
+      return `TTL ${response.ttl}`;
+    default:
+      return 'OK';
+  }
 }
 
 /** One key and its value, if that is all that a member tells a client: `color=blue`. */
@@ -122,6 +144,8 @@ function describeRequest({ operation }: RequestBody): Described | null {
   switch (operation.kv.op) {
     case 'leaseKeepAlive':
       return quiet('client', 'keep-alive');
+    case 'connect':
+      return quiet('client', 'connect');
     case 'watchProgress':
       return quiet('client', 'anybody there');
     case 'watchCancel':

@@ -1,7 +1,10 @@
 import type { Effect, EntityId, Micros, Occurrence } from '../../kernel/types';
-import type { LocalRequest, WatchResponseBody } from '../etcd/kv/types';
+import type { AtEndpoint } from '../etcd/ctl/printAnswer';
+import type { Ask, Shell, Told } from '../etcd/ctl/programs';
+import type { CtlCall } from '../etcd/ctl/types';
+import type { LocalRequest, Store, WatchResponseBody } from '../etcd/kv/types';
 import type { WatchEvent } from '../etcd/mvcc/compact';
-import type { Consistency, Operation, ResponseBody } from '../etcd/types';
+import type { Consistency, Operation, Release, ResponseBody } from '../etcd/types';
 
 /** A client of etcd: single requests on command, and a load of its own. */
 
@@ -12,22 +15,26 @@ export const HAND = 'you';
 export type Settled = 'ok' | 'failed' | 'unknown';
 export type Outcome = 'waiting' | Settled;
 
-export type ClientReaction = readonly [ClientState, readonly Effect[]];
-
-/** Ends an operation that waits; `outcome` null = nobody has answered. */
-export type Finish = (
-  state: ClientState,
-  event: Occurrence,
-  one: ClientOperation,
-  outcome: Settled | null,
-  text: string,
-) => ClientReaction;
+/** The working copy of one reaction. */
+export interface ClientTurn {
+  readonly event: Occurrence;
+  readonly client: { -readonly [K in keyof ClientState]: ClientState[K] };
+  readonly effects: Effect[];
+}
 
 export interface ClientOperation {
   readonly number: number;
-  readonly operation: Operation;
+  readonly label: string;
+  /** A single request; null = a command of etcdctl. */
+  readonly operation: Operation | null;
   readonly to: EntityId;
   readonly sentAt: Micros;
+  /** When the client gives up; null = it waits for the server's own answer. */
+  readonly deadline: Micros | null;
+  /** How often it has been sent again. */
+  readonly retries: number;
+  /** gRPC's code of its error; '' = there is none, or it is the client's own. */
+  readonly code: string;
   readonly outcome: Outcome;
   readonly answeredAt: Micros | null;
   /** The value read, or the error's exact text. */
@@ -36,7 +43,55 @@ export interface ClientOperation {
   readonly looped: boolean;
 }
 
+/** A process of etcdctl. */
+export interface Command {
+  /** That of its operation. */
+  readonly number: number;
+  readonly label: string;
+  readonly call: CtlCall;
+  readonly shell: Shell;
+  /** --command-timeout in microseconds, and when it is over; null = it waits for the server's own answer. */
+  readonly timeout: Micros | null;
+  readonly deadline: Micros | null;
+  /** The member that has let it in; '' = none has yet. */
+  readonly to: EntityId;
+  readonly told: readonly Told[];
+  /** What it waits for. */
+  readonly step: 'ask' | 'restore' | 'watch' | 'hold';
+  readonly asked: readonly Question[];
+  /** Requests so far. */
+  readonly sent: number;
+  /** Its lease has ended. */
+  readonly isExpired: boolean;
+}
+
+/** One request of a command, until all of its step are answered. */
+export interface Question extends Ask {
+  readonly id: string;
+  readonly since: Micros;
+  /** It waits for an endpoint to let it in. */
+  readonly isDialling: boolean;
+  readonly retries: number;
+  readonly heard: Omit<AtEndpoint, 'endpoint'> | null;
+}
+
+/** A lease that is renewed again and again. */
+export interface KeepAlive {
+  readonly lease: number;
+  readonly to: EntityId;
+  /** Where it goes on when `to` says nothing. */
+  readonly endpoints: readonly string[];
+  /** The request on its way; '' = it is answered. */
+  readonly request: string;
+  /** Of a lock or an election: its command, and when it takes the lease for lost unless it hears otherwise. */
+  readonly session?: { readonly command: number; readonly until: Micros };
+}
+
 export interface ClientState {
+  readonly release: Release;
+  readonly commands: readonly Command[];
+  /** Saved databases by their names. */
+  readonly files: readonly { readonly name: string; readonly store: Store }[];
   readonly spec: ClientSpec;
   /** Members to take turns with when the spec says `any`. */
   readonly members: readonly string[];
@@ -48,12 +103,7 @@ export interface ClientState {
   /** The newest finished ones, oldest first, 16 at the most. */
   readonly done: readonly ClientOperation[];
   readonly watches: readonly ClientWatch[];
-  /** Leases that it renews, with the request on its way. */
-  readonly keepAlives: readonly {
-    readonly lease: number;
-    readonly to: EntityId;
-    readonly request: string;
-  }[];
+  readonly keepAlives: readonly KeepAlive[];
   readonly counts: { readonly ok: number; readonly failed: number; readonly unknown: number };
 }
 
@@ -62,6 +112,10 @@ export interface ClientWatch {
   readonly number: number;
   readonly request: Extract<LocalRequest, { op: 'watch' }>;
   readonly to: EntityId;
+  /** The members at which it may go on. */
+  readonly members: readonly string[];
+  /** The command that waits for its first change. */
+  readonly command?: number;
   /** Name of the present stream; another connection is another one. */
   readonly stream: string;
   readonly state: 'opening' | 'open' | 'canceled';
@@ -88,19 +142,25 @@ interface SendBody {
   readonly timeout: Micros | null;
 }
 
-/** What only a client of etcdctl hears. */
-export type ClientKvBody =
-  | SendBody
-  | { readonly type: 'QUIT' }
-  | { readonly type: 'PING'; readonly number: number; readonly sent: boolean }
-  | { readonly type: 'KEEP_ALIVE'; readonly lease: number; readonly to: EntityId }
-  | WatchResponseBody;
-
 export type ClientBody =
+  | SendBody
+  | {
+      readonly type: 'ETCDCTL';
+      readonly command: string;
+      readonly member: string;
+      readonly timeout: Micros | null;
+    }
   | { readonly type: 'START' }
   | { readonly type: 'LOOP' }
   | { readonly type: 'GIVE_UP'; readonly number: number }
-  | ClientKvBody
+  /** A request is sent again. */
+  | { readonly type: 'AGAIN'; readonly id: string }
+  /** Nobody listens at the member to which a request went. */
+  | { readonly type: 'REFUSED'; readonly id: string }
+  | { readonly type: 'QUIT'; readonly signal: 'KILL' | 'INT' }
+  | { readonly type: 'PING'; readonly number: number; readonly sent: boolean }
+  | { readonly type: 'KEEP_ALIVE'; readonly lease: number }
+  | WatchResponseBody
   | ResponseBody;
 
 /** A client that sends by itself; single requests come from the timeline. */
@@ -120,7 +180,7 @@ export interface ClientSpec {
   readonly timeout: Micros | null;
 }
 
-/** What a client has running besides single requests: a watch, or a lease that it keeps alive. */
+/** What a client has running besides single requests: a watch, a lease that it keeps alive, a lock that it holds. */
 export interface RunningView {
   /** Unique at the client, and stays with it from one connection to the next. */
   readonly id: string;

@@ -1,6 +1,4 @@
 import * as v from 'valibot';
-import { parseCtl } from '../etcd/ctl/parseCtl';
-import { directCtl } from '../etcd/ctl/printAnswer';
 import type { Operation } from '../etcd/types';
 import { withParticle } from '../korean';
 import {
@@ -83,7 +81,8 @@ const get = verb('get', {
 
 const etcdctl = verb('etcdctl', {
   on: 'client',
-  about: 'A client runs etcdctl against a member; `command` is what one types behind it.',
+  about:
+    'A client runs etcdctl against a member, or its --endpoints; `command` is what one types behind it.',
   example: { client: 'c1', member: 'e2', command: 'put y 1 --prev-kv' },
   fields: {
     client: target,
@@ -97,11 +96,8 @@ const etcdctl = verb('etcdctl', {
   },
   members: ({ member }) => [member],
   clients: ({ client }) => [client],
-  refuses: ({ command }) => {
-    const call = parseCtl(command);
-    return 'problem' in call ? { message: call.problem, remedy: call.remedy } : null;
-  },
-  direct: (action, around) => directCtl(action, (name) => `etcd/${around.nameOf(name)}`),
+  direct: ({ client, command, member, timeout }, around) =>
+    tell(client, { type: 'ETCDCTL', command, member: around.nameOf(member), timeout }),
   label: ({ command }) => `etcdctl ${firstLine(command)}`,
   words: {
     en: ({ command, member }) => `etcdctl ${firstLine(command)} at ${the(member)}`,
@@ -112,13 +108,16 @@ const etcdctl = verb('etcdctl', {
 const quit = verb('quit', {
   on: 'client',
   about:
-    "A client's processes end as by SIGKILL: nobody says goodbye, connections close, leases are renewed no more.",
+    "A client's processes end: connections close, leases are renewed no more. With INT (Ctrl+C) a lock or an election is given up first.",
   example: { client: 'c1' },
-  fields: { client: target },
+  fields: {
+    client: target,
+    signal: v.optional(v.picklist(['KILL', 'INT'], 'write KILL or INT'), 'KILL'),
+  },
   clients: ({ client }) => [client],
   takesRoles: false,
-  direct: ({ client }) => tell(client, { type: 'QUIT' }),
-  label: ({ client }) => `kill ${client}`,
+  direct: ({ client, signal }) => tell(client, { type: 'QUIT', signal }),
+  label: ({ client, signal }) => `${signal === 'INT' ? 'interrupt' : 'kill'} ${client}`,
   words: {
     en: ({ client }) => `end the processes of ${client}`,
     ko: ({ client }) => `${client} 프로세스 종료`,
@@ -140,7 +139,7 @@ const quit = verb('quit', {
           en: `${name} has nothing running now.`,
           ko: `${withParticle(name, '은/는')} 지금 돌리는 것이 없어요.`,
         },
-      action: (client) => ({ do: 'quit', client }),
+      action: (client) => ({ do: 'quit', client, signal: 'KILL' }),
     }),
 });
 

@@ -1,6 +1,6 @@
 import type { EntityId } from '../../kernel/types';
 import type { ClusterWorld } from '../contract';
-import type { MemberState } from './types';
+import type { EtcdSpec, MemberState, Release } from './types';
 
 /** Who of a world's entities is a member of etcd, and how it is called: `etcd/e1` is the member `e1`. */
 
@@ -31,9 +31,25 @@ export function memberIn(world: ClusterWorld, name: string): MemberState | null 
   return slot === undefined ? null : (slot.state as MemberState);
 }
 
-/** The key space as a bystander takes it to be: at the member that has applied most; null = there are no members. */
-export function newestStore(members: readonly MemberState[]): MemberState['store'] | null {
+/**
+ * The member by which a bystander judges the cluster: the one that has applied most. An operator who restores a cluster
+ * or forces a new one means that one, however short its log. null = there are no members.
+ */
+export function foremost(members: readonly MemberState[]): MemberState | null {
+  const rank = ({ disk }: MemberState) => disk.identity?.since ?? -1;
   let best: MemberState | null = null;
-  for (const one of members) if (best === null || one.raft.applied > best.raft.applied) best = one;
-  return best?.store ?? null;
+  for (const one of members)
+    if (best === null || (rank(one) - rank(best) || one.raft.applied - best.raft.applied) > 0)
+      best = one;
+  return best;
+}
+
+/** The key space as a bystander takes it to be. */
+export function newestStore(members: readonly MemberState[]): MemberState['store'] | null {
+  return foremost(members)?.store ?? null;
+}
+
+/** Whose answers a cluster gives; the paper's Raft gets those of 3.5. */
+export function releaseOf({ preset }: EtcdSpec): Release {
+  return preset === 'etcd-3.4' ? '3.4' : '3.5';
 }

@@ -3,7 +3,14 @@ import type { ClusterSpec } from '../spec';
 import type { Deed } from '../verb';
 import { roleSentence } from './memberWords';
 import type { MessageType, RaftNote } from './raft/types';
-import type { FireableEvent, LeaseAnswerBody, LeaseForwardBody, MemberView } from './types';
+import type {
+  DialAnswerBody,
+  DialBody,
+  FireableEvent,
+  LeaseAnswerBody,
+  LeaseForwardBody,
+  MemberView,
+} from './types';
 
 /** Messages between members, by their names in raftpb. */
 export const RAFT_MESSAGES: Readonly<Record<MessageType, true>> = {
@@ -23,8 +30,12 @@ export const RAFT_MESSAGES: Readonly<Record<MessageType, true>> = {
   TransferLeader: true,
 };
 
-/** What a member asks the leader about leases. */
-const LEASE_MESSAGES: Readonly<Record<(LeaseForwardBody | LeaseAnswerBody)['type'], true>> = {
+/** What a member asks the leader about leases, and its peers when it starts. */
+const OTHER_MESSAGES: Readonly<
+  Record<(LeaseForwardBody | LeaseAnswerBody | DialBody | DialAnswerBody)['type'], true>
+> = {
+  Dial: true,
+  DialAnswer: true,
   LeaseForward: true,
   LeaseAnswer: true,
 };
@@ -63,6 +74,12 @@ const SERVER_NOTES = [
   'leasesExtended',
   'alarm',
   'defrag',
+  'autoCompaction',
+  'joined',
+  'exited',
+  'wiped',
+  'restored',
+  'forced',
 ];
 
 const FIRED: Readonly<Record<FireableEvent, Told>> = {
@@ -90,7 +107,7 @@ export const etcdNames: Names = {
   fired: FIRED,
   machines: membersOf,
   happenings: [
-    ...Object.keys({ ...RAFT_MESSAGES, ...LEASE_MESSAGES, ...RAFT_NOTES }),
+    ...Object.keys({ ...RAFT_MESSAGES, ...OTHER_MESSAGES, ...RAFT_NOTES }),
     ...SERVER_NOTES,
   ],
   lanes: {
@@ -110,11 +127,11 @@ export const etcdNames: Names = {
 };
 
 function membersOf({ etcd }: ClusterSpec, done: readonly Deed[]): string[] {
-  return [...etcd.members, ...etcd.learners, ...addedMembers(done)];
+  return [...new Set([...etcd.members, ...etcd.learners, ...addedMembers(done)])];
 }
 
 /** Of etcdctl; read here, since its parser is not there for every run. */
-const MEMBER_ADD = /^\s*(?:etcdctl\s+)?member\s+add\s+([a-z0-9-]+)/;
+const MEMBER_ADD = /(?:^|\s)member\s+add\s+(?:--learner\s+)?([a-z][a-z0-9-]*)/;
 
 /** Members that come to exist through what is done. Apart from the verbs' schemas, which no run needs. */
 export function addedMembers(done: readonly Deed[]): string[] {

@@ -1,13 +1,12 @@
 import { assert } from '../../kernel/assert';
 import type { DroppedBody } from '../../kernel/effects';
 import type { Body, Note, SimEvent } from '../../kernel/types';
-import { labelOf } from '../client/sim/client';
-import { describeTalk, flightOfTalk } from '../client/talk';
+import { describeTalk, flightOfTalk, labelOf } from '../client/talk';
 import type { Described, FlightWords, Recall, Seen } from '../contract';
 import { short } from '../explanation';
 import { wordsOf } from './kv/words';
 import { RAFT_MESSAGES } from './names';
-import { describeKv, flightOfLease } from './observeStore';
+import { describeKv, flightBesideRaft } from './observeStore';
 import { majority, voterIds } from './raft/commit';
 import type { RaftWitness } from './raft/invariants';
 import { lastIndex, lastTerm } from './raft/log';
@@ -21,10 +20,11 @@ import type { LampView, LogCell, MemberState, MemberView } from './types';
 const SHOWN = 64;
 const cache = new WeakMap<MemberState, MemberView>();
 
-/** One member as a bystander sees it. Equal states give the same object. */
-export function viewMember(state: MemberState, recall: Recall): MemberView {
+/** One member as a bystander sees it. `cluster` = the member that knows best who belongs to it. Equal states give the same object. */
+export function viewMember(state: MemberState, recall: Recall, cluster: MemberState): MemberView {
+  const membership = membershipOf(state, cluster);
   const known = cache.get(state);
-  if (known !== undefined) return known;
+  if (known?.membership === membership) return known;
   const { raft, config, status } = state;
   const leads = raft.role === 'leader' && status !== 'stopped';
   const view: MemberView = {
@@ -33,7 +33,10 @@ export function viewMember(state: MemberState, recall: Recall): MemberView {
     name: config.name,
     status,
     role: raft.role,
-    membership: membershipOf(state),
+    isJoining: state.joining !== null,
+    isEmpty: state.disk.identity === null,
+    exit: state.exit,
+    membership,
     term: raft.term,
     vote: raft.vote,
     lead: raft.lead,
@@ -68,11 +71,17 @@ export function viewMember(state: MemberState, recall: Recall): MemberView {
   return view;
 }
 
-function membershipOf({ raft }: MemberState): MemberView['membership'] {
-  const { voters, learners, learnersNext, outgoing } = raft.config;
-  if (voters.includes(raft.id)) return 'voter';
-  if (learners.includes(raft.id) || learnersNext.includes(raft.id)) return 'learner';
-  return outgoing.includes(raft.id) ? 'outgoing' : 'none';
+/** One that serves is what it takes itself for; of the others the cluster knows better, by their ids where they have one. */
+function membershipOf(state: MemberState, cluster: MemberState): MemberView['membership'] {
+  const { id } = state.raft;
+  const isServing = state.status !== 'stopped' && state.joining === null;
+  const own = state.disk.identity?.member;
+  if (!isServing && own !== undefined && cluster.store.cluster.members[id]?.id !== own)
+    return 'none';
+  const { voters, learners, learnersNext, outgoing } = (isServing ? state : cluster).raft.config;
+  if (voters.includes(id)) return 'voter';
+  if (learners.includes(id) || learnersNext.includes(id)) return 'learner';
+  return outgoing.includes(id) ? 'outgoing' : 'none';
 }
 
 function cellsOf({ raft }: MemberState): readonly LogCell[] {
@@ -91,7 +100,8 @@ function due(state: MemberState, ticks: number): number {
 
 function timerOf(state: MemberState): MemberView['timer'] {
   const { raft, config, status } = state;
-  if (status !== 'running' || raft.role === 'leader' || !isPromotable(raft)) return null;
+  if (status !== 'running' || state.tickDueAt < 0 || raft.role === 'leader' || !isPromotable(raft))
+    return null;
   const startedAt = due(state, -raft.electionElapsed);
   const { timeout } = raft.options;
   const most = timeout.kind === 'drawn' ? timeout.max : timeout.ticks;
@@ -187,7 +197,10 @@ export function labelOfEntry(entry: Pick<Entry, 'data' | 'change'>): string {
 
 function labelOfChange(change: ConfChange): string {
   if (change.changes.length === 0) return 'leave joint';
-  return change.changes.map(({ type, id }) => `${CHANGE_WORDS[type]} ${id}`).join(', ');
+  const isPromote = (change.context as { isPromote?: boolean } | undefined)?.isPromote === true;
+  return change.changes
+    .map(({ type, id }) => `${isPromote ? 'promote' : CHANGE_WORDS[type]} ${id}`)
+    .join(', ');
 }
 
 /** What a message says beside its arrow. */
@@ -245,7 +258,7 @@ function describe(event: SimEvent): Described {
 
 /** Everything that members send; null = what is no message of theirs. */
 function flight(body: Body): FlightWords | null {
-  const said = flightOfLease(body) ?? flightOfTalk(body);
+  const said = flightBesideRaft(body) ?? flightOfTalk(body);
   if (said !== null || !isRaftMessage(body)) return said;
   const { type, term = 0, reject } = body;
   return { type, term, label: labelOfMessage(body), reject: reject === true };
@@ -255,6 +268,26 @@ type Telling = ({ about, data }: Note) => Omit<Described, 'visible'> | null;
 
 /** What the event decided matters more than what it was; the first of these wins. */
 const TELLING = Object.entries<Telling>({
+  exited: ({ about, data }) => ({
+    lane: 'raft',
+    shape: 'error',
+    label: `${about} ends: ${data.because}`,
+  }),
+  wiped: ({ about }) => ({
+    lane: 'log',
+    shape: 'error',
+    label: `${about} has lost its data directory`,
+  }),
+  restored: ({ about, data }) => ({
+    lane: 'log',
+    shape: 'write',
+    label: `${about} restored at revision ${data.revision}`,
+  }),
+  forced: ({ about }) => ({
+    lane: 'raft',
+    shape: 'decision',
+    label: `${about} forces a cluster of its own`,
+  }),
   role: ({ about, data }) => ({
     lane: 'raft',
     shape: 'role',
@@ -270,6 +303,16 @@ const TELLING = Object.entries<Telling>({
     lane: 'raft',
     shape: 'decision',
     label: `${about} applies a membership change`,
+  }),
+  joined: ({ about }) => ({
+    lane: 'raft',
+    shape: 'decision',
+    label: `${about} is ready to serve client requests`,
+  }),
+  autoCompaction: ({ about, data }) => ({
+    lane: 'log',
+    shape: 'timer',
+    label: `${about} starts auto ${data.mode} compaction at ${data.revision}`,
   }),
   transfer: ({ about, data }) => ({
     lane: 'raft',

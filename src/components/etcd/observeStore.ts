@@ -2,7 +2,7 @@ import type { Body, Note, SimEvent } from '../../kernel/types';
 import { arrived, describeStream, quiet, say, sentIn } from '../client/talk';
 import type { Described, FlightWords } from '../contract';
 import { short } from '../explanation';
-import type { LeaseForwardBody } from './types';
+import type { DialAnswerBody, DialBody, LeaseForwardBody } from './types';
 
 /**
  * Events of the key-value store in the words of the timeline; fetched with it. null = another part of the event
@@ -14,7 +14,15 @@ export function describeKv(event: SimEvent): Described | null {
 }
 
 /** What a viewer wants to hear of first. */
-const LOUDER: ReadonlySet<string> = new Set(['truncate', 'refused', 'config', 'transfer']);
+const LOUDER: ReadonlySet<string> = new Set([
+  'truncate',
+  'refused',
+  'config',
+  'transfer',
+  'exited',
+  'forced',
+  'joined',
+]);
 
 const seconds = (micros: unknown) => `${Number(micros) / 1_000_000} s`;
 
@@ -85,15 +93,22 @@ function partOf({ reason, data }: Note): string | null {
 function fromBody(event: SimEvent): Described | null {
   const { kind, body, to } = event;
   if (kind === 'action') return null;
-  if (event.notes.some(({ reason }) => reason === 'dropped')) return null;
   if (kind === 'timer')
     return body.type === 'DEFRAGMENTED' ? say('log', 'write', `${short(to)} defragmented`) : null;
-  const said = aboutLease(sentIn(event));
-  return said === null ? describeStream(event) : arrived(event, said);
+  const said = besideRaft(sentIn(event));
+  if (said !== null) return arrived(event, said);
+  return event.notes.some(({ reason }) => reason === 'dropped') ? null : describeStream(event);
 }
 
-/** What members ask each other about leases; null = another message. */
-function aboutLease(body: Body): Described | null {
+/** What members ask each other about leases and connections; null = another message. */
+function besideRaft(body: Body): Described | null {
+  if (body.type === 'Dial')
+    return quiet('net', (body as DialBody).identity === null ? 'who is a member' : 'connect');
+  if (body.type === 'DialAnswer') {
+    const { status, found } = body as DialAnswerBody;
+    if (status !== 'OK') return say('net', 'error', status === 'Gone' ? 'you are removed' : status);
+    return quiet('net', Object.keys(found?.membership.members ?? {}).join(' ') || 'connected');
+  }
   if (body.type === 'LeaseAnswer') return quiet('net', 'about the lease');
   if (body.type !== 'LeaseForward') return null;
   const { kv } = body as LeaseForwardBody;
@@ -101,11 +116,11 @@ function aboutLease(body: Body): Described | null {
 }
 
 /** The same on its way. */
-export function flightOfLease(body: Body): FlightWords | null {
-  const said = aboutLease(body);
+export function flightBesideRaft(body: Body): FlightWords | null {
+  const said = besideRaft(body);
   if (said === null) return null;
-  const type = body.type === 'LeaseForward' ? 'Request' : 'Response';
-  return { type, term: 0, label: said.label, reject: false };
+  const type = body.type.endsWith('Answer') ? 'Response' : 'Request';
+  return { type, term: 0, label: said.label, reject: said.shape === 'error' };
 }
 
 function count(number: unknown, word: string): string {

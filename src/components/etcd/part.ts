@@ -1,10 +1,11 @@
 import type { Component } from '../../kernel/types';
 import type { ClusterWorld, SimPart } from '../contract';
 import { hex } from './kv/words';
-import { memberId, memberName, membersIn } from './members';
+import { foremost, memberId, memberName, membersIn } from './members';
 import { keysAt, prefixInterval } from './mvcc/keys';
 import { addedMembers } from './names';
 import { viewLamp, viewMember } from './observe';
+import { majority } from './raft/commit';
 import { isMember } from './raft/configuration';
 import type { RaftWitness } from './raft/invariants';
 import { lastIndex } from './raft/log';
@@ -26,26 +27,26 @@ export const etcd: SimPart = {
   },
   *view({ world, recall }) {
     const members = membersOf(world);
-    for (const state of members) yield [memberId(state.config.name), viewMember(state, recall)];
+    const cluster = foremost(members);
+    for (const state of members)
+      yield [memberId(state.config.name), viewMember(state, recall, cluster ?? state)];
     yield ['lamp', viewLamp(world.witness as RaftWitness, members, recall)];
   },
   outcome: ({ world, at }) => outcomeOfEtcd(world, at),
 };
 
-/** Members that take part or have ever run. */
+/** Members that take part, have ever run, or have been added and wait to be started. */
 function membersOf(world: ClusterWorld): MemberState[] {
-  return membersIn(world).filter(
-    ({ starts, raft, config }) => starts > 0 || isMember(raft.config, config.name),
+  const all = membersIn(world);
+  const known = foremost(all)?.raft.config;
+  return all.filter(
+    ({ starts, config }) => starts > 0 || (known !== undefined && isMember(known, config.name)),
   );
 }
 
 /** Voters in the newest configuration that any member has applied. */
 function voterNames(members: readonly MemberState[]): readonly string[] {
-  let newest: MemberState | null = null;
-  for (const one of members) {
-    if (newest === null || one.raft.applied > newest.raft.applied) newest = one;
-  }
-  return newest?.raft.config.voters ?? [];
+  return foremost(members)?.raft.config.voters ?? [];
 }
 
 /** What has become of a cluster, as plain data that expectations and facts look into. */
@@ -55,6 +56,9 @@ export interface EtcdOutcome {
     /** The leader of the newest term; '' when nobody leads. */
     readonly leader: string;
     readonly term: number;
+    /** How many have a vote, and how many of them make a majority, at the member that has applied most. */
+    readonly voters: number;
+    readonly quorum: number;
     readonly members: Readonly<Record<string, MemberOutcome>>;
   };
   readonly raft: { readonly violations: number; readonly broken: readonly string[] };
@@ -69,11 +73,14 @@ function outcomeOfEtcd(world: ClusterWorld, at: number): EtcdOutcome {
     .filter(([, { role, status }]) => role === 'leader' && status !== 'stopped')
     .sort(([, a], [, b]) => b.term - a.term);
   const { violations } = world.witness as RaftWitness;
+  const voters = voterNames(membersIn(world)).length;
   return {
     etcd: {
       leaderCount: leaders.length,
       leader: leaders[0]?.[0] ?? '',
       term: Math.max(0, ...Object.values(members).map(({ term }) => term)),
+      voters,
+      quorum: majority(voters),
       members,
     },
     raft: {
@@ -86,6 +93,10 @@ function outcomeOfEtcd(world: ClusterWorld, at: number): EtcdOutcome {
 /** What expectations and facts find of a member. */
 interface MemberOutcome {
   readonly status: string;
+  /** Whether it lets clients in. */
+  readonly serving: boolean;
+  /** Why its process has ended by itself, verbatim; '' = it has not. */
+  readonly exit: string;
   readonly role: string;
   readonly term: number;
   readonly lead: string;
@@ -122,6 +133,8 @@ function outcomeOfMember(state: MemberState, at: number): MemberOutcome {
   const found = () => keysAt(store, prefixInterval(''), store.revision);
   return {
     status,
+    serving: status === 'running' && state.joining === null,
+    exit: state.exit,
     role: raft.role,
     term: raft.term,
     lead: raft.lead ?? '',

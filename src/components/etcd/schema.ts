@@ -52,6 +52,23 @@ export const etcd = v.strictObject({
   snapshotCount: v.optional(integer(1, 10_000_000)),
   quota: v.optional(integer(1_048_576, 8 * 1024 ** 3), QUOTA_DEFAULT),
   snapshotCatchUp: v.optional(integer(0, 10_000_000)),
+  strictReconfigCheck: v.optional(v.boolean('write true or false')),
+  autoCompaction: v.optional(
+    v.variant(
+      'mode',
+      [
+        v.strictObject({
+          mode: v.literal('periodic'),
+          retention: v.pipe(
+            span,
+            v.check((micros) => micros >= 1_000_000, 'write 1s or more'),
+          ),
+        }),
+        v.strictObject({ mode: v.literal('revision'), retention: integer(1, 1_000_000_000) }),
+      ],
+      'write periodic or revision',
+    ),
+  ),
   history: v.optional(
     v.pipe(
       v.array(v.strictObject({ term: integer(1, 1_000_000), entries: integer(1, 100_000) })),
@@ -126,6 +143,8 @@ export function etcdOf(raw: InferOutput<typeof etcd>): EtcdSpec {
     maxSizePerMessage: raw.maxSizePerMessage ?? MAX_SIZE_PER_MESSAGE,
     snapshotCount: count,
     quota: raw.quota,
+    strictReconfigCheck: raw.strictReconfigCheck ?? raw.preset !== 'paper',
+    autoCompaction: raw.autoCompaction ?? null,
     snapshotCatchUp: raw.snapshotCatchUp ?? Math.min(SNAPSHOT_CATCH_UP, count),
     history: raw.history,
     compacted: raw.compacted,

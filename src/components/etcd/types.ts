@@ -1,6 +1,5 @@
 import type { Effect, EntityId, EventId, Micros, Occurrence } from '../../kernel/types';
-import type { LatencyModel, UnreachableBody } from '../network/types';
-import type { CtlUser } from './ctl/types';
+import type { LatencyModel, ReachableBody, UnreachableBody } from '../network/types';
 import type {
   KvLimits,
   KvRequest,
@@ -8,12 +7,13 @@ import type {
   Lessor,
   LocalRequest,
   LocalResponse,
+  MemberRequest,
+  Membership,
   Store,
   Watcher,
   WatchResponseBody,
 } from './kv/types';
 import type {
-  ConfChange,
   Configuration,
   HardState,
   Message,
@@ -38,14 +38,41 @@ export interface MemberConfig {
   readonly snapshotCatchUp: number;
   readonly initialElectionTickAdvance: boolean;
   readonly kv: KvLimits;
-  /** etcd 3.5 repeats an unanswered ReadIndex. */
-  readonly retriesReads: boolean;
+  readonly release: Release;
+  /** etcd's server is around Raft: it joins before it serves, and knows who is connected. False = Raft and a store. */
+  readonly joins: boolean;
+  /** --strict-reconfig-check. */
+  readonly isStrict: boolean;
+  readonly autoCompaction: AutoCompaction | null;
+  /** The cluster that its flags describe (--initial-cluster), and everybody whom it may ask for another one. */
+  readonly founders: Membership;
+  readonly peers: readonly string[];
   /** Ids of its peers begin with this; absent = `etcd/`. The laboratory has several clusters in one world. */
   readonly peersUnder?: string;
 }
 
+export type Release = '3.4' | '3.5';
+
+/** --auto-compaction-mode with its retention: microseconds for `periodic`, else revisions. */
+export interface AutoCompaction {
+  readonly mode: 'periodic' | 'revision';
+  readonly retention: number;
+}
+
+/** Whose data directory it is; ids are sixteen hexadecimal digits. */
+export interface Identity {
+  readonly cluster: string;
+  readonly member: string;
+  /** The history that its log is part of. A restore or a forced cluster begins another; only bystanders know of it. */
+  readonly lineage: string;
+  /** When an operator has begun it; 0 for the founders'. */
+  readonly since: Micros;
+}
+
 /** What survives a crash: exactly what the last finished sync has written. */
 export interface Disk {
+  /** null = the data directory is empty. */
+  readonly identity: Identity | null;
   readonly hardState: HardState;
   readonly log: RaftLog;
   /** The newest snapshot file. */
@@ -70,6 +97,8 @@ export interface Backend {
 /** A write to the disk that is under way, and what waits for it. */
 export interface Sync {
   readonly doneAt: Micros;
+  /** It lasts longer than a tick. etcd's loop waits for the disk and takes no ticks meanwhile (etcdserver raft.go, start). */
+  readonly isStalling: boolean;
   readonly disk: Disk;
   /** Messages to others that may leave afterwards, and to itself. */
   readonly messages: readonly Message[];
@@ -106,6 +135,8 @@ export interface Waiting {
   readonly operation: Operation;
   readonly since: Micros;
   readonly dueAt: Micros;
+  /** When its client will have gone. */
+  readonly deadline: Micros | undefined;
   /** blocked: no leader to propose to · proposed: waits for apply · reading: waits for its index · applying: waits until that index is applied. */
   readonly stage: 'blocked' | 'proposed' | 'reading' | 'applying';
   /** Index that must be applied before the read is answered. */
@@ -119,8 +150,6 @@ export type Operation =
       readonly kv: KvRequest | LocalRequest;
       /** What a login has handed out; absent without one. */
       readonly token?: string;
-      /** As whom it is asked: the client logs in before it. */
-      readonly login?: CtlUser;
     };
 
 export interface MemberState {
@@ -128,6 +157,18 @@ export interface MemberState {
   readonly status: 'running' | 'stopped' | 'paused';
   /** Has received SIGTERM and hands its leadership over before it stops. */
   readonly leaving: boolean;
+  /** How far a process has come that serves no client yet; null = it serves, or is stopped. */
+  readonly joining: Joining | null;
+  /** Why the process has ended by itself, as its log says it; '' = it has not. */
+  readonly exit: string;
+  /** --initial-cluster-state: what it does with an empty data directory. */
+  readonly clusterState: ClusterState;
+  /** Since when each peer has been connected; absent = it is not. */
+  readonly connected: Readonly<Record<string, Micros>>;
+  /** A restored data directory beside the one in use: the next start takes it. */
+  readonly restored: Disk | null;
+  /** What the automatic compaction remembers: revisions of the past, and when it is due next. */
+  readonly compactor: { readonly revisions: readonly number[]; readonly dueAt: Micros } | null;
   readonly raft: RaftState;
   readonly disk: Disk;
   readonly sync: Sync | null;
@@ -166,6 +207,57 @@ export interface MemberState {
   readonly inbox: readonly Occurrence[];
 }
 
+export type ClusterState = 'new' | 'existing';
+
+export interface Joining {
+  /**
+   * discovering: its directory is empty, it asks its peers · founding: waits for the first leader · blocked: has no
+   * leader to tell that it is there · published: has told one, and waits until that is applied here · joined: it is.
+   */
+  readonly stage: 'discovering' | 'founding' | 'blocked' | 'published' | 'joined';
+  /** While it discovers: the cluster that a peer has described, which has no place for it. */
+  readonly refusedBy?: string;
+  /** Clients that wait to be let in, oldest first. */
+  readonly held: readonly RequestBody[];
+}
+
+/** A member opens its connection to a peer (rafthttp stream.go, dial); without an identity it asks who is a member. */
+export interface DialBody {
+  readonly type: 'Dial';
+  readonly peer: string;
+  readonly identity: Identity | null;
+}
+export interface DialAnswerBody {
+  readonly type: 'DialAnswer';
+  readonly peer: string;
+  /** 410 Gone for a member that was removed, 412 for one of another cluster. */
+  readonly status: 'OK' | 'Gone' | 'cluster ID mismatch';
+  /** The member that is meant: its name may be another one's by now. '' = one without an identity. */
+  readonly member: string;
+  /** For a member without an identity. */
+  readonly found?: { readonly membership: Membership; readonly identity: Identity };
+}
+
+/** A message of Raft with the ids that etcd's transport checks; absent among the founders of an unchanged cluster. */
+export type Stamped = Message & {
+  readonly ids?: { readonly cluster: string; readonly from: string; readonly to: string };
+};
+
+/** `etcdctl snapshot restore`, on the member's machine. */
+export interface RestoreBody {
+  readonly type: 'RESTORE';
+  readonly id: string;
+  readonly client: EntityId;
+  readonly store: Store;
+  /** --initial-cluster and its token. */
+  readonly members: readonly string[];
+  readonly token: string;
+  /** --data-dir names another directory than the one in use. */
+  readonly isBeside: boolean;
+  /** --bump-revision with --mark-compacted. */
+  readonly bump: number;
+}
+
 /** What a member hears in the matter of leases and its database file. */
 export type KvOwnBody =
   | { readonly type: 'LEASE_CHECK' }
@@ -183,8 +275,13 @@ export interface Defrag {
 }
 
 export type MemberBody =
-  | Message
+  | Stamped
   | RequestBody
+  | ResponseBody
+  | DialBody
+  | DialAnswerBody
+  | RestoreBody
+  | ReachableBody
   | UnreachableBody
   | { readonly type: 'TICK' }
   | { readonly type: 'DISK' }
@@ -195,12 +292,17 @@ export type MemberBody =
   | { readonly type: 'SNAPSHOT_TIMEOUT'; readonly peer: string }
   | { readonly type: 'REMOVED' }
   | { readonly type: 'LEAVE_TIMEOUT' }
-  | { readonly type: 'START' }
+  | { readonly type: 'CLOSED'; readonly peer: string }
+  | { readonly type: 'DISCOVER'; readonly left: number }
+  | { readonly type: 'PUBLISH' }
+  | { readonly type: 'COMPACTOR' }
+  | { readonly type: 'WIPE' }
+  | { readonly type: 'START'; readonly clusterState?: ClusterState; readonly force?: boolean }
   | { readonly type: 'STOP'; readonly signal: 'KILL' | 'TERM' }
   | { readonly type: 'PAUSE' }
   | { readonly type: 'RESUME' }
   | { readonly type: 'MOVE_LEADER'; readonly to: string }
-  | { readonly type: 'RECONFIGURE'; readonly change: ConfChange }
+  | { readonly type: 'RECONFIGURE'; readonly request: MemberRequest }
   | { readonly type: 'COMPACT'; readonly index: number | null }
   | { readonly type: 'SET'; readonly rule: RuleName; readonly to: boolean }
   | { readonly type: 'SLOW'; readonly disk: Micros | null }
@@ -212,6 +314,8 @@ export interface RequestBody {
   readonly id: string;
   readonly client: EntityId;
   readonly operation: Operation;
+  /** When the client gives up (grpc-timeout): what has not been proposed by then never is. */
+  readonly deadline?: Micros;
 }
 
 /** A request about a lease that only the leader can answer, passed on to it (etcdserver v3_server.go, LeaseRenew). */
@@ -236,6 +340,9 @@ export interface ResponseBody {
   /** The value read (null = no such key), or null for a put. */
   readonly value: string | null;
   readonly revision: number;
+  /** The rest of its header: who has answered, in which term. Absent where the connection itself has failed. */
+  readonly by?: Identity | null;
+  readonly term?: number;
   /** Verbatim error; '' when ok. */
   readonly error: string;
   /** The whole answer to anything but a plain put or get. */
@@ -290,6 +397,8 @@ export interface EtcdSpec {
   readonly snapshotCatchUp: number;
   /** --quota-backend-bytes. */
   readonly quota: number;
+  readonly strictReconfigCheck: boolean;
+  readonly autoCompaction: AutoCompaction | null;
   /** A history that all members hold, committed, when the run starts: [{term, count}]. */
   readonly history: readonly {
     readonly term: number;
@@ -341,6 +450,12 @@ export interface MemberView {
   readonly status: 'running' | 'stopped' | 'paused';
   /** Active state of the member's statechart. */
   readonly role: Role;
+  /** Runs, but lets no client in yet. */
+  readonly isJoining: boolean;
+  /** Its data directory is empty. */
+  readonly isEmpty: boolean;
+  /** Why its process has ended by itself, verbatim; '' = it has not. */
+  readonly exit: string;
   readonly membership: 'voter' | 'learner' | 'outgoing' | 'none';
   readonly term: number;
   /** Short names of members. */

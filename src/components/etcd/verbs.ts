@@ -2,9 +2,18 @@ import * as v from 'valibot';
 import { withParticle } from '../korean';
 import { hasNoVote } from '../process';
 import { integer, parseDuration, span, writtenDuration } from '../values';
-import { type Because, forMembers, nameKo, type Scene, target, the, verb } from '../verb';
+import {
+  type Around,
+  type Because,
+  forMembers,
+  nameKo,
+  type Scene,
+  target,
+  the,
+  verb,
+} from '../verb';
+import type { MemberRequest } from './kv/types';
 import { memberId } from './members';
-import type { ConfChange } from './raft/types';
 import type { MemberBody, RuleName } from './types';
 
 /** What only members of an etcd cluster know. */
@@ -38,12 +47,13 @@ const transfer = verb('transfer', {
 
 const addMember = verb('addMember', {
   on: 'member',
-  about: 'Adds a member, as a voter or a learner, and starts it.',
+  about:
+    'Asks the leader to add a member, as a voter or a learner, and starts it. A removed member comes back under its name once it is wiped.',
   example: { member: 'e4', learner: true },
   fields: { member: target, learner: v.optional(v.boolean(), false) },
   direct: ({ member, learner }, around) => [
-    ...tell(around.nameOf('leader'), reconfigured(learner ? 'learner' : 'voter', member, '')),
-    ...tell(member, { type: 'START' }),
+    ...reconfigure(around, { op: 'memberAdd', member, isLearner: learner }),
+    ...tell(member, { type: 'START', clusterState: 'existing' }),
   ],
   words: {
     en: ({ member, learner }) => `add ${learner ? 'learner ' : ''}${member}`,
@@ -63,12 +73,12 @@ const addMember = verb('addMember', {
 
 const removeMember = verb('removeMember', {
   on: 'member',
-  about: 'Removes a member; it stops one second after it has applied that.',
+  about: 'Asks the leader to remove a member, which ends as soon as it learns of that.',
   example: { member: 'e1' },
   fields: { member: target },
   members: ({ member }) => [member],
   direct: ({ member }, around) =>
-    tell(around.nameOf('leader'), reconfigured('remove', around.nameOf(member), '')),
+    reconfigure(around, { op: 'memberRemove', member: around.nameOf(member) }),
   label: ({ member }) => `remove ${member}`,
   words: {
     en: ({ member }) => `remove ${the(member)}`,
@@ -95,7 +105,7 @@ const promote = verb('promote', {
   fields: { member: target },
   members: ({ member }) => [member],
   direct: ({ member }, around) =>
-    tell(around.nameOf('leader'), reconfigured('voter', around.nameOf(member), 'promote')),
+    reconfigure(around, { op: 'memberPromote', member: around.nameOf(member) }),
   label: ({ member }) => `promote ${member}`,
   words: {
     en: ({ member }) => `promote ${the(member)}`,
@@ -260,21 +270,85 @@ const slow = verb('slow', {
   ],
 });
 
-export const etcdVerbs = [transfer, compact, slow, addMember, removeMember, promote, set] as const;
+const wipe = verb('wipe', {
+  on: 'member',
+  about: 'The data directory of a member is lost, and its process with it.',
+  example: { target: 'e3' },
+  fields: { target },
+  members: (action) => [action.target],
+  direct: (action, around) => tell(around.nameOf(action.target), { type: 'WIPE' }),
+  label: (action) => `wipe ${action.target}`,
+  words: {
+    en: (action) => `erase the data of ${the(action.target)}`,
+    ko: (action) => `${nameKo(action.target)} 데이터 삭제`,
+  },
+  offers: ({ members }) =>
+    members
+      .filter(({ isEmpty }) => !isEmpty)
+      .map(({ name }) => ({
+        id: `wipe/${name}`,
+        line: { en: `Erase the data directory of ${name}`, ko: `${name} 데이터 디렉터리 삭제` },
+        find: 'wipe lose disk 디스크',
+        action: { do: 'wipe', target: name },
+      })),
+});
+
+const startMember = verb('startMember', {
+  on: 'member',
+  about:
+    'Starts a stopped member with flags: `clusterState` (--initial-cluster-state: `existing` joins, `new` founds) counts for an empty data directory and stays; `forceNewCluster` makes it the only member.',
+  example: { target: 'e1', clusterState: 'existing', forceNewCluster: true },
+  fields: {
+    target,
+    clusterState: v.optional(v.picklist(['new', 'existing'], 'write new or existing'), 'existing'),
+    forceNewCluster: v.optional(v.boolean('write true or false'), false),
+  },
+  members: (action) => [action.target],
+  direct: ({ target: whom, clusterState, forceNewCluster: force }, around) =>
+    tell(around.nameOf(whom), { type: 'START', clusterState, force }),
+  label: (action) => `start ${action.target} ${flagOf(action)}`,
+  words: {
+    en: (action) => `start ${the(action.target)} with ${flagOf(action)}`,
+    ko: (action) => `${nameKo(action.target)} 시작, ${flagOf(action)}`,
+  },
+  offers: ({ members }) =>
+    members
+      .filter(({ status }) => status === 'stopped')
+      .map(({ name, isEmpty }) => {
+        const flags = { clusterState: 'existing', forceNewCluster: !isEmpty };
+        return {
+          id: `${isEmpty ? 'join' : 'force'}/${name}`,
+          line: { en: `Start ${name} with ${flagOf(flags)}`, ko: `${name} 시작, ${flagOf(flags)}` },
+          find: 'start join recover 복구',
+          action: { do: 'startMember', target: name, ...flags },
+        };
+      }),
+});
+
+function flagOf(flags: { readonly clusterState: string; readonly forceNewCluster: boolean }) {
+  return flags.forceNewCluster
+    ? '--force-new-cluster'
+    : `--initial-cluster-state=${flags.clusterState}`;
+}
+
+export const etcdVerbs = [
+  transfer,
+  compact,
+  slow,
+  wipe,
+  startMember,
+  addMember,
+  removeMember,
+  promote,
+  set,
+] as const;
 
 function tell(member: string, body: MemberBody) {
   return [{ to: `etcd/${member}`, body }];
 }
 
-function reconfigured(
-  type: ConfChange['changes'][number]['type'],
-  id: string,
-  context: string,
-): MemberBody {
-  return {
-    type: 'RECONFIGURE',
-    change: { version: 2, transition: 'auto', changes: [{ type, id }], context },
-  };
+function reconfigure(around: Around, request: MemberRequest) {
+  return tell(around.nameOf('leader'), { type: 'RECONFIGURE', request });
 }
 
 /** Why nobody can hand over now. */

@@ -122,6 +122,12 @@ export interface LinkView {
   readonly dropped: number;
 }
 
+/** What members of etcd learn when packets get through again: their transport never stops dialling. */
+export interface ReachableBody {
+  readonly type: 'REACHABLE';
+  readonly peer: EntityId;
+}
+
 /** What both ends of a connection learn that has broken. */
 export interface UnreachableBody {
   readonly type: 'UNREACHABLE';

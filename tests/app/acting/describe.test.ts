@@ -40,7 +40,7 @@ const ACTIONS: readonly Action[] = [
   { do: 'set', rule: 'preVote', to: false, target: null },
   { do: 'clients', every: 50_000 },
   { do: 'reads', lane: 'etcd', mode: 'serializable' },
-  { do: 'quit', client: 'c1' },
+  { do: 'quit', client: 'c1', signal: 'KILL' },
 ];
 
 describe('a deed in words', () => {

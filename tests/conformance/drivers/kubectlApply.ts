@@ -3,19 +3,19 @@ import type { KubectlState, Manifest } from '../../../src/components/kubectl/typ
 import type { Slot } from '../../../src/kernel/types';
 import type { KubeObject } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
-import { differ } from './differ';
+import { differExactly } from './differ';
 import type { Driver } from './types';
 
 /** What `kubectl apply` sends for a file, given the live object, or what it prints for one that is new to a cluster. */
 export const kubectlApplyDriver: Driver = ({ file, live, patch, source, printed }) => {
   if (live === undefined)
-    return differ(
+    return differExactly(
       'it prints something else',
       printed,
       printedFor(source as string, file as Manifest[]),
     );
   const made = patchOfFile(live as KubeObject, file as Manifest);
-  return differ('the patch differs', patch, Object.keys(made).length === 0 ? null : made);
+  return differExactly('the patch differs', patch, Object.keys(made).length === 0 ? null : made);
 };
 
 let ready: KubeCluster | null = null;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hearWatch, openWatch, pingWatch } from '../../../src/components/client/sim/running';
-import type { ClientState, ClientWatch } from '../../../src/components/client/types';
+import { client } from '../../../src/components/client/sim/client';
+import type { ClientBody, ClientState, ClientWatch } from '../../../src/components/client/types';
 import type { WatchResponseBody } from '../../../src/components/etcd/kv/types';
 import type { RequestBody } from '../../../src/components/etcd/types';
 import type { Effect, Occurrence } from '../../../src/kernel/types';
@@ -9,7 +9,10 @@ import type { Effect, Occurrence } from '../../../src/kernel/types';
 const ID = 'client/c1';
 const KV = { op: 'watch', key: 'a', end: '', startRev: 2, prevKv: false, filters: [] } as const;
 
-const happening = (at = 0): Occurrence => ({ id: 1, at, to: ID, from: 'etcd/e1' }) as Occurrence;
+const hear = (state: ClientState, body: ClientBody) =>
+  client.react(state, { id: 1, at: 0, to: ID, from: 'etcd/e1', body } as unknown as Occurrence);
+const ping = (state: ClientState, number: number, sent: boolean) =>
+  hear(state, { type: 'PING', number, sent });
 
 /** A client with one watch open at e1, from a revision on. */
 function opened(startRev = 2): ClientState {
@@ -22,9 +25,15 @@ function opened(startRev = 2): ClientState {
     done: [],
     watches: [],
     keepAlives: [],
+    commands: [],
     counts: { ok: 0, failed: 0, unknown: 0 },
   } as unknown as ClientState;
-  return openWatch(idle, happening(), { op: 'kv', kv: { ...KV, startRev } }, 'etcd/e1')[0];
+  return hear(idle, {
+    type: 'SEND',
+    operation: { op: 'kv', kv: { ...KV, startRev } },
+    to: 'etcd/e1',
+    timeout: null,
+  })[0];
 }
 
 function watchOf(state: ClientState): ClientWatch {
@@ -48,8 +57,6 @@ function message(
   const revision = revisions.at(-1) ?? 1;
   return { type: 'Watch', id: watchOf(state).stream, seq, revision, events, ...more };
 }
-
-const hear = (state: ClientState, body: WatchResponseBody) => hearWatch(state, happening(), body);
 
 /** What it asks for, when it asks for a stream. */
 function asked(effects: readonly Effect[]): { to: string; from: number } | null {
@@ -105,7 +112,7 @@ describe('a watch', () => {
     let state = opened();
     [state] = hear(state, message(state, 1, [2, 3]));
     [state] = hear(state, message(state, 2, [], { closed: true }));
-    const [next, effects] = pingWatch(state, happening(), watchOf(state).number, true);
+    const [next, effects] = ping(state, watchOf(state).number, true);
     expect(asked(effects)).toEqual({ to: 'etcd/e2', from: 4 });
     expect(effects).toContainEqual(
       expect.objectContaining({ reason: 'rewatched', data: expect.objectContaining({ from: 4 }) }),
@@ -117,12 +124,12 @@ describe('a watch', () => {
     let state = opened();
     const { number } = watchOf(state);
     let effects: readonly Effect[];
-    [state, effects] = pingWatch(state, happening(), number, false);
+    [state, effects] = ping(state, number, false);
     expect(asked(effects)).toBeNull();
     expect(effects).toContainEqual(expect.objectContaining({ kind: 'timer', after: 6_000_000 }));
     [, effects] = hear(state, message(state, 1, []));
     expect(effects).toContainEqual(expect.objectContaining({ kind: 'timer', after: 10_000_000 }));
-    [, effects] = pingWatch(state, happening(), number, true);
+    [, effects] = ping(state, number, true);
     expect(asked(effects)?.to).toBe('etcd/e2');
   });
 
@@ -130,7 +137,7 @@ describe('a watch', () => {
     let state = opened(0);
     [state] = hear(state, message(state, 1, [], { created: true, revision: 7 }));
     [state] = hear(state, message(state, 2, [], { closed: true }));
-    const [, effects] = pingWatch(state, happening(), watchOf(state).number, true);
+    const [, effects] = ping(state, watchOf(state).number, true);
     expect(asked(effects)?.from).toBe(8);
   });
 
@@ -141,7 +148,7 @@ describe('a watch', () => {
       state: 'canceled',
       error: 'etcdserver: mvcc: required revision has been compacted',
     });
-    const [after, effects] = pingWatch(state, happening(), watchOf(state).number, true);
+    const [after, effects] = ping(state, watchOf(state).number, true);
     expect([after, effects]).toEqual([state, []]);
   });
 });
@@ -169,7 +176,7 @@ it('whatever becomes of messages, each change is heard once and in order', () =>
           const { number } = watchOf(state);
           if (what === 'closed') take(hear(state, message(state, seq + 1, [], { closed: true })));
           if (what === 'closed' || what === 'silence') {
-            take(pingWatch(state, happening(), number, true));
+            take(ping(state, number, true));
             continue;
           }
           const revisions = Array.from({ length: size }, (_, i) => told + 1 + i);

@@ -1,188 +1,181 @@
 import type { Component, Effect, Occurrence } from '../../../kernel/types';
 import { printAnswer } from '../../etcd/ctl/printAnswer';
-import { wordsOf } from '../../etcd/kv/words';
-import { isRead } from '../../etcd/sim/answers';
-import { DEADLINE_EXCEEDED, PROPOSAL_DROPPED } from '../../etcd/sim/errors';
-import type { Operation, RequestBody, ResponseBody } from '../../etcd/types';
-import type { ClientBody, ClientOperation, ClientState, Settled } from '../types';
-import { firstRequest, hearOther } from './login';
-import { reactRunning } from './running';
+import { DEADLINE_EXCEEDED } from '../../etcd/sim/errors';
+import type { Operation, ResponseBody } from '../../etcd/types';
+import { labelOf } from '../talk';
+import type { ClientBody, ClientOperation, ClientState, ClientTurn } from '../types';
+import {
+  askAgain,
+  endCommands,
+  giveUpCommand,
+  hearCommand,
+  refuseCommand,
+  runCommand,
+  wakeCommand,
+} from './commands';
+import {
+  BACKOFF,
+  begun,
+  cancel,
+  finish,
+  isRetried,
+  KILLED,
+  nextNumber,
+  outcomeOfError,
+  sendRequest,
+  wake,
+} from './operations';
+import { endRunning, hearKeepAlive, hearWatch, openWatch, pingWatch, renew } from './running';
 
 /**
- * A command client in the manner of etcdctl: it sends to one member and waits; after its own timeout it
- * gives up, and what became of a write is then unknown to it.
+ * A client in the manner of etcdctl: it sends to one member and waits; after its own timeout it gives up, and what
+ * became of a write is then unknown to it.
  */
 export const client: Component<ClientState> = { react };
 
-/** Finished operations that stay in view. */
-const KEPT = 16;
-
 function react(state: ClientState, event: Occurrence): readonly [ClientState, readonly Effect[]] {
+  const turn: ClientTurn = { event, client: { ...state }, effects: [] };
   // The cluster addresses clients with these bodies only.
-  const body = event.body as ClientBody;
-  switch (body.type) {
-    case 'START':
-      return state.spec.loop === 'none' ? [state, []] : [state, [wake(state.spec.start)]];
-    case 'SEND': {
-      const { operation } = body;
-      if (operation.op === 'kv' && operation.kv.op === 'watch')
-        return reactRunning(state, event, body, finish);
-      return send(state, event, body, false);
-    }
-    case 'LOOP':
-      return loop(state, event);
-    case 'GIVE_UP':
-      return giveUp(state, event, body.number);
-    case 'Response':
-      return hear(state, event, body);
-    default:
-      return reactRunning(state, event, body, finish);
-  }
+  handle(turn, event.body as ClientBody);
+  return [turn.client, turn.effects];
 }
 
-function wake(after: number): Effect {
-  return { kind: 'timer', key: 'loop', after, body: { type: 'LOOP' } };
+function handle(turn: ClientTurn, body: ClientBody): void {
+  const { spec, members } = turn.client;
+  switch (body.type) {
+    case 'START':
+      if (spec.loop !== 'none') wake(turn, 'loop', spec.start, { type: 'LOOP' });
+      return;
+    case 'SEND': {
+      const { operation, to } = body;
+      if (operation.op === 'kv' && operation.kv.op === 'watch')
+        openWatch(turn, { request: operation.kv, to, members });
+      else send(turn, body, false);
+      return;
+    }
+    case 'ETCDCTL':
+      runCommand(turn, body);
+      return;
+    case 'LOOP':
+      loop(turn);
+      return;
+    case 'GIVE_UP':
+      giveUp(turn, body.number);
+      return;
+    case 'AGAIN':
+      sendAgain(turn, body.id);
+      return;
+    case 'REFUSED':
+      refuseCommand(turn, body.id);
+      return;
+    case 'Response':
+      hear(turn, body);
+      return;
+    case 'Watch':
+      wakeCommand(turn, hearWatch(turn, body), 'changed');
+      return;
+    case 'PING':
+      pingWatch(turn, body.number, body.sent);
+      return;
+    case 'KEEP_ALIVE':
+      wakeCommand(turn, renew(turn, body.lease), 'expired');
+      return;
+    case 'QUIT':
+      quit(turn, body.signal);
+  }
 }
 
 /** The next request of the client's own load. */
-function loop(state: ClientState, event: Occurrence): readonly [ClientState, readonly Effect[]] {
-  const { spec } = state;
-  if (spec.stop !== null && event.at >= spec.stop) return [state, []];
+function loop(turn: ClientTurn): void {
+  const { spec, looped, members } = turn.client;
+  if (spec.stop !== null && turn.event.at >= spec.stop) return;
   const operation: Operation =
     spec.op === 'put'
-      ? { op: 'put', key: spec.key, value: String(state.looped + 1) }
+      ? { op: 'put', key: spec.key, value: String(looped + 1) }
       : { op: 'get', key: spec.key, consistency: spec.consistency };
-  const to = target(state);
-  const [next, effects] = send(
-    { ...state, looped: state.looped + 1 },
-    event,
-    { operation, to, timeout: spec.timeout },
-    true,
-  );
-  return [next, spec.loop === 'open' ? [...effects, wake(spec.every)] : effects];
-}
-
-function target(state: ClientState): string {
-  const { member } = state.spec;
-  if (member !== 'any') return `etcd/${member}`;
-  return `etcd/${state.members[state.looped % state.members.length] ?? 'leader'}`;
+  const member =
+    spec.member === 'any' ? (members[looped % members.length] ?? 'leader') : spec.member;
+  turn.client.looped += 1;
+  send(turn, { operation, to: `etcd/${member}`, timeout: spec.timeout }, true);
+  if (spec.loop === 'open') wake(turn, 'loop', spec.every, { type: 'LOOP' });
 }
 
 function send(
-  state: ClientState,
-  event: Occurrence,
-  request: { readonly operation: Operation; readonly to: string; readonly timeout: number | null },
-  looped: boolean,
-): readonly [ClientState, readonly Effect[]] {
-  const { operation, to, timeout } = request;
-  const number = state.sent + 1;
-  const one: ClientOperation = {
-    number,
+  turn: ClientTurn,
+  {
     operation,
     to,
-    sentAt: event.at,
-    outcome: 'waiting',
-    answeredAt: null,
-    text: '',
+    timeout,
+  }: { readonly operation: Operation; readonly to: string; readonly timeout: number | null },
+  looped: boolean,
+): void {
+  const number = nextNumber(turn);
+  const deadline = timeout === null ? null : turn.event.at + timeout;
+  const one = {
+    ...begun(turn, { number, label: labelOf(operation), to }),
+    operation,
+    deadline,
     looped,
   };
-  const id = requestId(event.to, number);
-  const body: RequestBody = { type: 'Request', id, client: event.to, operation };
-  const first = operation.op === 'kv' ? firstRequest(body) : body;
-  const effects: Effect[] = [{ kind: 'send', to, body: first }];
-  if (timeout !== null) {
-    const giveUpBody: ClientBody = { type: 'GIVE_UP', number };
-    effects.push({ kind: 'timer', key: `giveup/${number}`, after: timeout, body: giveUpBody });
-  }
-  return [{ ...state, sent: number, waiting: [...state.waiting, one] }, effects];
+  sendRequest(turn, to, `${turn.event.to}#${number}`, operation, deadline);
+  if (timeout !== null) wake(turn, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
+  turn.client.waiting = [...turn.client.waiting, one];
 }
 
-/** `client/c1#4`: unique in the run. */
-function requestId(client: string, number: number): string {
-  return `${client}#${number}`;
+type Single = ClientOperation & { readonly operation: Operation };
+
+/** The single request that waits under an id such as `client/c1#4`. */
+function singleOf({ client, event }: ClientTurn, id: string): Single | undefined {
+  const number = Number(id.slice(event.to.length + 1));
+  return client.waiting.find(
+    (one): one is Single => one.number === number && one.operation !== null,
+  );
 }
 
 /** The client's patience is over. A write may still happen: nobody has said no. */
-function giveUp(
-  state: ClientState,
-  event: Occurrence,
-  number: number,
-): readonly [ClientState, readonly Effect[]] {
-  const one = state.waiting.find((candidate) => candidate.number === number);
-  if (one === undefined) return [state, []];
-  return finish(state, event, one, null, DEADLINE_EXCEEDED);
+function giveUp(turn: ClientTurn, number: number): void {
+  const one = singleOf(turn, `${turn.event.to}#${number}`);
+  if (one === undefined) giveUpCommand(turn, number);
+  else finish(turn, one, outcomeOfError(one.operation, DEADLINE_EXCEEDED), DEADLINE_EXCEEDED);
 }
 
-function hear(
-  state: ClientState,
-  event: Occurrence,
-  body: ResponseBody,
-): readonly [ClientState, readonly Effect[]] {
-  const one = state.waiting.find((candidate) => requestId(event.to, candidate.number) === body.id);
-  if (one === undefined) return hearOther(state, event, body, finish);
-  if (!body.ok) return finish(state, event, one, outcomeOfError(one, body), body.error);
-  return finish(state, event, one, 'ok', textOf(one.operation, body));
+function hear(turn: ClientTurn, body: ResponseBody): void {
+  const one = singleOf(turn, body.id);
+  if (one === undefined) {
+    hearCommand(turn, body);
+    wakeCommand(turn, hearKeepAlive(turn, body), 'expired');
+  } else if (body.ok) finish(turn, one, 'ok', textOf(turn, one.operation, body));
+  else if (one.deadline !== null && isRetried(one.operation, body, one.retries))
+    wake(turn, `again/${body.id}`, BACKOFF, { type: 'AGAIN', id: body.id });
+  else finish(turn, one, outcomeOfError(one.operation, body.error), body.error, body.grpc);
 }
 
-/** A read that failed has failed; a write has failed for certain only when it was never proposed. */
-function outcomeOfError(
-  { operation }: ClientOperation,
-  { error, grpc }: Pick<ResponseBody, 'error' | 'grpc'> = { error: DEADLINE_EXCEEDED },
-): Settled {
-  if (isRead(operation) || error === PROPOSAL_DROPPED) return 'failed';
-  // A refusal with a code of its own is the server's last word.
-  return grpc !== undefined ? 'failed' : 'unknown';
+function sendAgain(turn: ClientTurn, id: string): void {
+  const one = singleOf(turn, id);
+  if (one === undefined) {
+    askAgain(turn, id);
+    return;
+  }
+  turn.client.waiting = turn.client.waiting.map((each) =>
+    each === one ? { ...one, retries: one.retries + 1 } : each,
+  );
+  sendRequest(turn, one.to, id, one.operation, one.deadline);
 }
 
-function textOf(operation: Operation, { value, response }: ResponseBody): string {
-  if (operation.op === 'get') return value ?? '';
-  return operation.op === 'put' || response === undefined
-    ? 'OK'
-    : printAnswer(response, operation.kv);
+function textOf({ client }: ClientTurn, operation: Operation, answer: ResponseBody): string {
+  if (operation.op !== 'kv') return operation.op === 'get' ? (answer.value ?? '') : 'OK';
+  return printAnswer(answer, operation.kv, { format: 'simple', release: client.release }) ?? '';
 }
 
-/** An operation is over: it moves to the finished ones, and whoever asked hears how it went. */
-function finish(
-  state: ClientState,
-  event: Occurrence,
-  one: ClientOperation,
-  settled: Settled | null,
-  text: string,
-): readonly [ClientState, readonly Effect[]] {
-  const outcome = settled ?? outcomeOfError(one);
-  const done = { ...one, outcome, text, answeredAt: event.at };
-  const effects: Effect[] = [
-    { kind: 'cancel', key: `giveup/${one.number}` },
-    {
-      kind: 'note',
-      reason: 'answer',
-      about: state.spec.name,
-      data: {
-        client: state.spec.name,
-        label: labelOf(one.operation),
-        member: one.to,
-        outcome,
-        text,
-        sentAt: one.sentAt,
-      },
-    },
-  ];
-  if (one.looped && state.spec.loop === 'closed') effects.push(wake(state.spec.every));
-  return [
-    {
-      ...state,
-      waiting: state.waiting.filter((candidate) => candidate !== one),
-      done: [...state.done, done].slice(-KEPT),
-      counts: { ...state.counts, [outcome]: state.counts[outcome] + 1 },
-    },
-    effects,
-  ];
-}
-
-/** `put x=1`, `get x`. */
-export function labelOf(operation: Operation): string {
-  if (operation.op === 'kv') return wordsOf(operation.kv);
-  return operation.op === 'put'
-    ? `put ${operation.key}=${operation.value}`
-    : `get ${operation.key}`;
+/**
+ * The client's processes end. Whoever watched for it notices, because the connection closes; a lease that it renewed is
+ * renewed no more, and nobody is told. What became of a write under way it cannot know.
+ */
+function quit(turn: ClientTurn, signal: 'KILL' | 'INT'): void {
+  endRunning(turn);
+  endCommands(turn, signal);
+  for (const one of turn.client.waiting)
+    if (one.operation !== null) finish(turn, one, outcomeOfError(one.operation, KILLED), KILLED);
+  // Also what the end of a request of its own load has just set.
+  turn.effects.push(cancel('loop'));
 }

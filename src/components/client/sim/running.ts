@@ -1,40 +1,11 @@
-import type { Effect, Occurrence } from '../../../kernel/types';
-import type { LocalRequest, WatchResponseBody } from '../../etcd/kv/types';
+import type { WatchResponseBody } from '../../etcd/kv/types';
+import { memberId, memberName } from '../../etcd/members';
 import { COMPACTED } from '../../etcd/sim/errors';
-import type { Operation, RequestBody, ResponseBody } from '../../etcd/types';
-import type {
-  ClientBody,
-  ClientKvBody,
-  ClientReaction,
-  ClientState,
-  ClientWatch,
-  Finish,
-} from '../types';
+import type { ResponseBody } from '../../etcd/types';
+import type { ClientTurn, ClientWatch, KeepAlive } from '../types';
+import { cancel, nextNumber, sendLocal, wake } from './operations';
 
-/** What goes on at a client of etcdctl beside requests that are answered once. */
-export function reactRunning(
-  state: ClientState,
-  event: Occurrence,
-  body: ClientKvBody,
-  finish: Finish,
-): ClientReaction {
-  switch (body.type) {
-    case 'SEND':
-      // Only requests to watch come here.
-      return openWatch(state, event, body.operation as Extract<Operation, { op: 'kv' }>, body.to);
-    case 'Watch':
-      return hearWatch(state, event, body);
-    case 'PING':
-      return pingWatch(state, event, body.number, body.sent);
-    case 'KEEP_ALIVE':
-      return keepAlive(state, event, body.lease, body.to);
-    case 'QUIT':
-      return quit(state, event, finish);
-  }
-}
-
-type KvOperation = Extract<Operation, { op: 'kv' }>;
-type WatchRequest = Extract<LocalRequest, { op: 'watch' }>;
+/** What goes on at a client beside requests that are answered once: watches, and leases that it keeps alive. */
 
 /** Events of a watch that stay in view. */
 const KEPT = 64;
@@ -45,23 +16,17 @@ const PING_TIMEOUT = 6_000_000;
 /** Between two tries to open a stream (clientv3 watch.go, maxBackoff). */
 const BACKOFF = 100_000;
 
-/** Opens a watch; `number` is that of the request. */
 export function openWatch(
-  state: ClientState,
-  event: Occurrence,
-  operation: KvOperation,
-  to: string,
-): ClientReaction {
-  // Only requests to watch come here.
-  const request = operation.kv as WatchRequest;
-  const number = state.sent + 1;
+  turn: ClientTurn,
+  given: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command'>,
+): void {
+  const number = nextNumber(turn);
   const watch: ClientWatch = {
+    ...given,
     number,
-    request,
-    to,
-    stream: `${event.to}#${number}`,
+    stream: `${turn.event.to}#${number}`,
     state: 'opening',
-    next: request.startRev,
+    next: given.request.startRev,
     heard: 0,
     revision: 0,
     delivered: 0,
@@ -69,34 +34,36 @@ export function openWatch(
     count: 0,
     error: '',
   };
-  return [
-    { ...state, sent: number, watches: [...state.watches, watch] },
-    [ask(event, watch.stream, to, request), ping(watch, PING_AFTER)],
-  ];
+  turn.client.watches = [...turn.client.watches, watch];
+  sendLocal(turn, watch.to, watch.stream, watch.request);
+  ping(turn, watch, PING_AFTER);
 }
 
-/** A watch says something. Every change is heard once and in order, also over another member. */
-export function hearWatch(
-  state: ClientState,
-  event: Occurrence,
-  body: WatchResponseBody,
-): ClientReaction {
-  const watch = state.watches.find(({ stream }) => stream === body.id);
-  if (watch === undefined || watch.state === 'canceled') return [state, []];
+/**
+ * A watch says something. Every change is heard once and in order, also over another member. Returns the command that has
+ * waited for this.
+ */
+export function hearWatch(turn: ClientTurn, body: WatchResponseBody): number | undefined {
+  const watch = turn.client.watches.find(({ stream }) => stream === body.id);
   // A connection keeps its order; what arrives twice was sent twice by the network.
-  if (body.seq <= watch.heard) return [state, []];
+  if (watch === undefined || watch.state === 'canceled' || body.seq <= watch.heard) return;
   if (body.closed === true) {
-    const lost: ClientWatch = { ...watch, state: 'opening', heard: Number.MAX_SAFE_INTEGER };
-    return [replaced(state, lost), [ping(lost, BACKOFF, true)]];
-  }
-  if (body.seq > watch.heard + 1) return reopen(state, event, watch);
-  const rest = [ping(watch, PING_AFTER)];
-  if (body.canceled !== undefined) {
-    const ended: ClientWatch = { ...watch, state: 'canceled', error: COMPACTED.message };
-    return [replaced(state, ended), [cancelPing(watch), note(state, ended, body)]];
-  }
+    replace(turn, { ...watch, state: 'opening', heard: Number.MAX_SAFE_INTEGER });
+    ping(turn, watch, BACKOFF, true);
+  } else if (body.seq > watch.heard + 1) reopen(turn, watch);
+  else if (watch.command !== undefined && (body.events.length > 0 || body.canceled !== undefined)) {
+    forget(turn, watch);
+    return watch.command;
+  } else if (body.canceled !== undefined) {
+    turn.effects.push(cancel(`ping/${watch.number}`));
+    note(turn, replace(turn, { ...watch, state: 'canceled', error: COMPACTED.message }), body);
+  } else hearChanges(turn, watch, body);
+  return;
+}
+
+function hearChanges(turn: ClientTurn, watch: ClientWatch, body: WatchResponseBody): void {
   const last = body.events.at(-1);
-  const next: ClientWatch = {
+  const next = replace(turn, {
     ...watch,
     state: 'open',
     heard: body.seq,
@@ -106,169 +73,134 @@ export function hearWatch(
     delivered: last?.kv.mod ?? watch.delivered,
     events: [...watch.events, ...body.events].slice(-KEPT),
     count: watch.count + body.events.length,
-  };
-  const told = body.events.length > 0 ? [note(state, next, body)] : [];
-  return [replaced(state, next), [...rest, ...told]];
+  });
+  ping(turn, watch, PING_AFTER);
+  if (last !== undefined) note(turn, next, body);
 }
 
 /** Nothing was heard for a while: is anybody there? */
-export function pingWatch(
-  state: ClientState,
-  event: Occurrence,
-  number: number,
-  sent: boolean,
-): ClientReaction {
-  const watch = state.watches.find((one) => one.number === number);
-  if (watch === undefined || watch.state === 'canceled') return [state, []];
-  if (sent) return reopen(state, event, watch);
-  const request = { op: 'watchProgress', id: watch.stream } as const;
-  return [
-    state,
-    [ask(event, `${watch.stream}/ping`, watch.to, request), ping(watch, PING_TIMEOUT, true)],
-  ];
+export function pingWatch(turn: ClientTurn, number: number, sent: boolean): void {
+  const watch = turn.client.watches.find((one) => one.number === number);
+  if (watch === undefined || watch.state === 'canceled') return;
+  if (sent) {
+    reopen(turn, watch);
+    return;
+  }
+  sendLocal(turn, watch.to, `${watch.stream}/ping`, { op: 'watchProgress', id: watch.stream });
+  ping(turn, watch, PING_TIMEOUT, true);
+}
+
+function after(members: readonly string[], id: string): string {
+  return members[(members.indexOf(memberName(id) ?? '') + 1) % members.length] ?? 'leader';
 }
 
 /** Another stream, at the next member, from the first revision that has not been heard (clientv3 watch.go, resume). */
-function reopen(state: ClientState, event: Occurrence, watch: ClientWatch): ClientReaction {
-  const { members } = state;
-  const at = members.indexOf(watch.to.slice('etcd/'.length));
-  const to = `etcd/${members[(at + 1) % members.length] ?? 'leader'}`;
-  const number = state.sent + 1;
-  const next: ClientWatch = {
-    ...watch,
-    to,
-    stream: `${event.to}#${number}`,
-    state: 'opening',
-    heard: 0,
-  };
-  const request = { ...watch.request, startRev: watch.next };
-  return [
-    { ...replaced(state, next), sent: number },
-    [
-      ask(event, next.stream, to, request),
-      ping(next, PING_AFTER),
-      {
-        kind: 'note',
-        reason: 'rewatched',
-        about: state.spec.name,
-        data: {
-          client: state.spec.name,
-          watch: watch.number,
-          member: to.slice(5),
-          from: watch.next,
-        },
-      },
-    ],
-  ];
+function reopen(turn: ClientTurn, watch: ClientWatch): void {
+  const member = after(watch.members, watch.to);
+  const [to, stream] = [memberId(member), `${turn.event.to}#${nextNumber(turn)}`];
+  replace(turn, { ...watch, to, stream, state: 'opening', heard: 0 });
+  sendLocal(turn, to, stream, { ...watch.request, startRev: watch.next });
+  ping(turn, watch, PING_AFTER);
+  const { name } = turn.client.spec;
+  const data = { client: name, watch: watch.number, member, from: watch.next };
+  turn.effects.push({ kind: 'note', reason: 'rewatched', about: name, data });
 }
 
-function ask(event: Occurrence, id: string, to: string, kv: LocalRequest): Effect {
-  const body: RequestBody = { type: 'Request', id, client: event.to, operation: { op: 'kv', kv } };
-  return { kind: 'send', to, body };
+function ping(turn: ClientTurn, { number }: ClientWatch, wait: number, sent = false): void {
+  wake(turn, `ping/${number}`, wait, { type: 'PING', number, sent });
 }
 
-function ping({ number }: ClientWatch, after: number, sent = false): Effect {
-  const body: ClientBody = { type: 'PING', number, sent };
-  return { kind: 'timer', key: `ping/${number}`, after, body };
+function note(
+  turn: ClientTurn,
+  { number, delivered, error }: ClientWatch,
+  body: WatchResponseBody,
+): void {
+  const { name } = turn.client.spec;
+  const data = { client: name, watch: number, events: body.events.length, delivered, error };
+  turn.effects.push({ kind: 'note', reason: 'watched', about: name, data });
 }
 
-function cancelPing({ number }: ClientWatch): Effect {
-  return { kind: 'cancel', key: `ping/${number}` };
+function replace({ client }: ClientTurn, next: ClientWatch): ClientWatch {
+  client.watches = client.watches.map((one) => (one.number === next.number ? next : one));
+  return next;
 }
 
-function note(state: ClientState, watch: ClientWatch, body: WatchResponseBody): Effect {
-  const { number, delivered, error } = watch;
-  const data = {
-    client: state.spec.name,
-    watch: number,
-    events: body.events.length,
-    delivered,
-    error,
-  };
-  return { kind: 'note', reason: 'watched', about: state.spec.name, data };
+function hangUp(turn: ClientTurn, { number, stream, to }: ClientWatch): void {
+  turn.effects.push(cancel(`ping/${number}`));
+  sendLocal(turn, to, `${stream}/end`, { op: 'watchCancel', id: stream });
 }
 
-function replaced(state: ClientState, next: ClientWatch): ClientState {
-  const watches = state.watches.map((one) => (one.number === next.number ? next : one));
-  return { ...state, watches };
+/** A command's watch is no part of what the client has to show. */
+function forget(turn: ClientTurn, watch: ClientWatch): void {
+  hangUp(turn, watch);
+  turn.client.watches = turn.client.watches.filter((one) => one !== watch);
 }
 
 /** Without an answer a keep-alive is sent again so much later (clientv3 lease.go, retryConnWait). */
 const RETRY = 500_000;
 
-/** Begins to renew a lease until it is gone, or goes on doing so. */
-function keepAlive(
-  state: ClientState,
-  event: Occurrence,
-  lease: number,
-  to: string,
-): ClientReaction {
-  const number = state.sent + 1;
-  const id = `${event.to}#${number}`;
-  const body: RequestBody = {
-    type: 'Request',
-    id,
-    client: event.to,
-    operation: { op: 'kv', kv: { op: 'leaseKeepAlive', id: lease } },
-  };
-  const others = state.keepAlives.filter((one) => one.lease !== lease);
-  return [
-    { ...state, sent: number, keepAlives: [...others, { lease, to, request: id }] },
-    [{ kind: 'send', to, body }, again(lease, to, RETRY)],
-  ];
+/** Begins to renew a lease until it is gone. */
+export function keepAlive(turn: ClientTurn, given: Omit<KeepAlive, 'request'>): void {
+  const { lease, to } = given;
+  const request = `${turn.event.to}#${nextNumber(turn)}`;
+  const others = turn.client.keepAlives.filter((one) => one.lease !== lease);
+  turn.client.keepAlives = [...others, { ...given, request }];
+  sendLocal(turn, to, request, { op: 'leaseKeepAlive', id: lease });
+  wake(turn, `keep/${lease}`, RETRY, { type: 'KEEP_ALIVE', lease });
 }
 
-/** The answer: the next one is due when a third of the time has passed (clientv3 lease.go, recvKeepAlive). */
-export function heardKeepAlive(state: ClientState, body: ResponseBody): ClientReaction | null {
-  const one = state.keepAlives.find(({ request }) => request === body.id);
-  if (one === undefined) return null;
-  const { response } = body;
-  if (response?.op !== 'leaseKeepAlive') return [state, []];
-  if (response.ttl > 0)
-    return [state, [again(one.lease, one.to, Math.floor((response.ttl * 1_000_000) / 3))]];
-  const keepAlives = state.keepAlives.filter((other) => other !== one);
-  return [{ ...state, keepAlives }, [{ kind: 'cancel', key: `keep/${one.lease}` }]];
+/** The next keep-alive is due. Returns the command whose session has been without an answer for its whole time. */
+export function renew(turn: ClientTurn, lease: number): number | undefined {
+  const one = turn.client.keepAlives.find((each) => each.lease === lease);
+  if (one === undefined) return;
+  if (one.session !== undefined && one.session.until <= turn.event.at) return drop(turn, one);
+  keepAlive(turn, {
+    ...one,
+    to: one.request === '' ? one.to : memberId(after(one.endpoints, one.to)),
+  });
+  return;
 }
-
-function again(lease: number, to: string, after: number): Effect {
-  const body: ClientBody = { type: 'KEEP_ALIVE', lease, to };
-  return { kind: 'timer', key: `keep/${lease}`, after, body };
-}
-
-/** What a shell says of a process that SIGKILL has ended. */
-const KILLED = 'Killed';
 
 /**
- * The client's processes are killed. Whoever watched for it notices, because the connection closes; a lease that it
- * renewed is renewed no more, and nobody is told. What became of a write under way it cannot know.
+ * The answer: the next one is due when a third of the time has passed (clientv3 lease.go, recvKeepAlive). Returns the
+ * command whose lease is gone.
  */
-function quit(state: ClientState, event: Occurrence, finish: Finish): ClientReaction {
-  const open = state.watches.filter((watch) => watch.state !== 'canceled');
-  const effects: Effect[] = [
-    ...state.keepAlives.map(({ lease }): Effect => ({ kind: 'cancel', key: `keep/${lease}` })),
-    ...open.flatMap((watch) => [cancelPing(watch), hangUp(event, watch)]),
-  ];
-  let next: ClientState = {
-    ...state,
-    keepAlives: [],
-    watches: state.watches.map((watch) => ({ ...watch, state: 'canceled' as const })),
-  };
-  for (const one of state.waiting) {
-    const [after, told] = finish(next, event, one, null, KILLED);
-    next = after;
-    effects.push(...told);
-  }
-  // Also what the end of a request of its own load has just set.
-  effects.push({ kind: 'cancel', key: 'loop' });
-  return [next, effects];
+export function hearKeepAlive(turn: ClientTurn, { response }: ResponseBody): number | undefined {
+  const { client, event } = turn;
+  if (response?.op !== 'leaseKeepAlive') return;
+  // On a slow line the answer is to a request that has been repeated meanwhile.
+  const one = client.keepAlives.find(
+    ({ lease, request }) => lease === response.id && request !== '',
+  );
+  if (one === undefined) return;
+  if (response.ttl <= 0) return drop(turn, one);
+  const ttl = response.ttl * 1_000_000;
+  const session = one.session && { session: { ...one.session, until: event.at + ttl } };
+  client.keepAlives = client.keepAlives.map((each) =>
+    each === one ? { ...one, to: event.from, request: '', ...session } : each,
+  );
+  wake(turn, `keep/${one.lease}`, Math.floor(ttl / 3), { type: 'KEEP_ALIVE', lease: one.lease });
+  return;
 }
 
-function hangUp(event: Occurrence, { stream, to }: ClientWatch): Effect {
-  const body: RequestBody = {
-    type: 'Request',
-    id: `${stream}/end`,
-    client: event.to,
-    operation: { op: 'kv', kv: { op: 'watchCancel', id: stream } },
-  };
-  return { kind: 'send', to, body };
+function drop({ client, effects }: ClientTurn, one: KeepAlive): number | undefined {
+  client.keepAlives = client.keepAlives.filter((each) => each !== one);
+  effects.push(cancel(`keep/${one.lease}`));
+  return one.session?.command;
+}
+
+/** A command has ended, and what it had running with it. */
+export function endOwn(turn: ClientTurn, command: number): void {
+  for (const one of turn.client.keepAlives) if (one.session?.command === command) drop(turn, one);
+  for (const watch of turn.client.watches) if (watch.command === command) forget(turn, watch);
+}
+
+/** All processes end. */
+export function endRunning(turn: ClientTurn): void {
+  for (const one of turn.client.keepAlives) drop(turn, one);
+  for (const watch of turn.client.watches) {
+    if (watch.command !== undefined) forget(turn, watch);
+    else if (watch.state !== 'canceled')
+      hangUp(turn, replace(turn, { ...watch, state: 'canceled' }));
+  }
 }

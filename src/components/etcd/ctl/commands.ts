@@ -1,12 +1,13 @@
 import { digestOf } from '../kv/auth';
-import type { Permission } from '../kv/types';
+import type { KvRequest, LocalRequest, Permission } from '../kv/types';
 import { plainRange } from '../mvcc/keys';
 import type { Compare, RangeRequest, TxnOp } from '../mvcc/types';
 import {
-  type ClusterCommand,
   type CtlCall,
+  type CtlDeed,
   type CtlProblem,
   type CtlVerb,
+  hostOf,
   integerOf,
   isProblem,
   keysOf,
@@ -24,12 +25,14 @@ const SORTS: Readonly<Record<string, RangeRequest['sortTarget']>> = {
 
 const get: CtlVerb = {
   name: 'get',
-  usage: 'get <key> [range_end] [--prefix] [--rev=N] [--limit=N] [--consistency=l|s]',
+  usage:
+    'get <key> [range_end] [--prefix] [--rev=N] [--limit=N] [--consistency=l|s] [--print-value-only]',
   flags: [
     'prefix',
     'from-key',
     'keys-only',
     'count-only',
+    'print-value-only',
     'rev=',
     'limit=',
     'consistency=',
@@ -55,7 +58,8 @@ const get: CtlVerb = {
     if (sortTarget === undefined)
       return problem(`bad sort target ${by}`, `write one of ${Object.keys(SORTS).join(', ')}`);
     return {
-      to: 'member',
+      does: 'request',
+      ...(flags['print-value-only'] === true && { valueOnly: true }),
       kv: {
         ...plainRange(keys),
         limit,
@@ -80,7 +84,7 @@ const put: CtlVerb = {
     const lease = leaseIdOf(flags.lease);
     if (isProblem(lease)) return lease;
     return {
-      to: 'member',
+      does: 'request',
       kv: {
         op: 'put',
         key,
@@ -103,7 +107,7 @@ const del: CtlVerb = {
     const keys = keysOf(given);
     if (isProblem(keys)) return keys;
     return {
-      to: 'member',
+      does: 'request',
       kv: { op: 'delete', ...keys, prevKv: given.flags['prev-kv'] === true },
     };
   },
@@ -134,7 +138,7 @@ const RESULTS: Readonly<Record<string, Compare['result']>> = {
 export function parseTxn(
   lines: readonly string[],
   parseLine: (line: string) => CtlCall | CtlProblem,
-): CtlCall | CtlProblem {
+): CtlDeed | CtlProblem {
   const parts: string[][] = [[], [], []];
   let part = 0;
   for (const line of lines) {
@@ -151,7 +155,7 @@ export function parseTxn(
   if (isProblem(success)) return success;
   const failure = opsOf(parts[2] ?? [], parseLine);
   if (isProblem(failure)) return failure;
-  return { to: 'member', kv: { op: 'txn', compare, success, failure } };
+  return { does: 'request', kv: { op: 'txn', compare, success, failure } };
 }
 
 function opsOf(
@@ -162,7 +166,7 @@ function opsOf(
   for (const line of lines) {
     const call = parseLine(line);
     if (isProblem(call)) return call;
-    const op = call.to === 'member' && call.user === undefined ? call.kv : null;
+    const op = call.does === 'request' && call.user === null ? call.kv : null;
     if (op?.op !== 'put' && op?.op !== 'range' && op?.op !== 'delete')
       return problem(`invalid txn operation: ${line}`, 'a transaction gets, puts and deletes');
     ops.push(op);
@@ -214,7 +218,7 @@ const watch: CtlVerb = {
     const startRev = integerOf(given.flags.rev, 'revision');
     if (isProblem(startRev)) return startRev;
     const prevKv = given.flags['prev-kv'] === true;
-    return { to: 'member', kv: { op: 'watch', ...keys, startRev, prevKv, filters: [] } };
+    return { does: 'request', kv: { op: 'watch', ...keys, startRev, prevKv, filters: [] } };
   },
 };
 
@@ -229,7 +233,7 @@ const leaseGrant: CtlVerb = {
     // etcdctl lets the server choose; an id of one's own keeps a scenario's later lines readable.
     const id = leaseIdOf(flags.id);
     if (isProblem(id)) return id;
-    return { to: 'member', kv: { op: 'leaseGrant', id, ttl } };
+    return { does: 'request', kv: { op: 'leaseGrant', id, ttl } };
   },
 };
 
@@ -240,7 +244,7 @@ const leaseRevoke: CtlVerb = {
   takes: [1, 1],
   parse({ args }) {
     const id = leaseIdOf(args[0]);
-    return isProblem(id) ? id : { to: 'member', kv: { op: 'leaseRevoke', id } };
+    return isProblem(id) ? id : { does: 'request', kv: { op: 'leaseRevoke', id } };
   },
 };
 
@@ -252,7 +256,7 @@ const leaseTimeToLive: CtlVerb = {
   parse({ args, flags }) {
     const id = leaseIdOf(args[0]);
     if (isProblem(id)) return id;
-    return { to: 'member', kv: { op: 'leaseTTL', id, keys: flags.keys === true } };
+    return { does: 'request', kv: { op: 'leaseTTL', id, keys: flags.keys === true } };
   },
 };
 
@@ -264,67 +268,132 @@ const leaseKeepAlive: CtlVerb = {
   parse({ args, flags }) {
     const id = leaseIdOf(args[0]);
     if (isProblem(id)) return id;
-    if (flags.once === true) return { to: 'member', kv: { op: 'leaseKeepAlive', id } };
-    return { to: 'keepAlive', id };
+    if (flags.once === true) return { does: 'request', kv: { op: 'leaseKeepAlive', id } };
+    return { does: 'keepAlive', id };
   },
 };
 
-const leaseList: CtlVerb = {
-  name: 'lease list',
-  usage: 'lease list',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'leases' } }),
-};
-
-/** Members go by their names here, where etcdctl wants the number that `member list` prints. */
-function onCluster(
-  name: string,
-  usage: string,
-  flags: readonly string[],
-  command: (name: string, isSet: (flag: string) => boolean) => ClusterCommand,
-): CtlVerb {
+/** A command that is one request, made of nothing but its arguments. */
+function plain(usage: string, request: (...args: string[]) => KvRequest | LocalRequest): CtlVerb {
+  const [name = '', ...args] = usage.split(' <');
   return {
     name,
     usage,
-    flags,
-    takes: [1, 1],
-    parse: ({ args, flags }) => ({
-      to: 'cluster',
-      command: command(args[0] ?? '', (flag) => flags[flag] === true),
-    }),
+    flags: [],
+    takes: [args.length, args.length],
+    parse: (given) => ({ does: 'request', kv: request(...given.args) }),
   };
 }
 
-const memberList: CtlVerb = {
-  name: 'member list',
-  usage: 'member list',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'members' } }),
+/** A member's address is its name here. */
+const memberAdd: CtlVerb = {
+  name: 'member add',
+  usage: 'member add <name> [--learner] [--peer-urls=http://<name>:2380]',
+  flags: ['learner', 'peer-urls='],
+  takes: [1, 1],
+  parse({ args: [member = ''], flags }) {
+    if (hostOf(String(flags['peer-urls'] ?? member)) !== member)
+      return problem(
+        `the machine of ${member} is called ${member} here`,
+        `write --peer-urls=http://${member}:2380`,
+      );
+    return { does: 'request', kv: { op: 'memberAdd', member, isLearner: flags.learner === true } };
+  },
 };
 
-const memberAdd = onCluster(
-  'member add',
-  'member add <name> [--learner]',
-  ['learner'],
-  (name, isSet) => ({ do: 'memberAdd', name, learner: isSet('learner') }),
-);
+function atEndpoints(name: string, does: 'status' | 'health' | 'defrag'): CtlVerb {
+  return {
+    name,
+    usage: `${name} [--cluster]`,
+    flags: ['cluster'],
+    takes: [0, 0],
+    parse: ({ flags }) => ({ does, isCluster: flags.cluster === true }),
+  };
+}
 
-const memberRemove = onCluster('member remove', 'member remove <name>', [], (name) => ({
-  do: 'memberRemove',
-  name,
-}));
+/** It holds the lock until it is interrupted: there is no shell here that could run a command meanwhile. */
+const lock: CtlVerb = {
+  name: 'lock',
+  usage: 'lock <name> [--ttl=10]',
+  flags: ['ttl='],
+  takes: [1, 1],
+  parse({ args: [name = ''], flags }) {
+    const ttl = integerOf(flags.ttl, 'TTL', 10);
+    return isProblem(ttl) ? ttl : { does: 'lock', name, value: '', ttl };
+  },
+};
 
-const memberPromote = onCluster('member promote', 'member promote <name>', [], (name) => ({
-  do: 'memberPromote',
-  name,
-}));
+/** concurrency/session.go, defaultSessionTTL, in seconds. */
+const SESSION_TTL = 60;
 
-const moveLeader = onCluster('move-leader', 'move-leader <name>', [], (name) => ({
-  do: 'moveLeader',
-  name,
-}));
+const elect: CtlVerb = {
+  name: 'elect',
+  usage: 'elect <name> <proposal>, or elect --listen <name>',
+  flags: ['listen'],
+  takes: [1, 2],
+  parse({ args: [name = '', value], flags }) {
+    const remedy = `write ${elect.usage}`;
+    if (value === undefined)
+      return flags.listen
+        ? { does: 'observe', name }
+        : problem('no proposal argument but -l not set', remedy);
+    return flags.listen
+      ? problem('proposal given but -l is set', remedy)
+      : { does: 'elect', name, value, ttl: SESSION_TTL };
+  },
+};
+
+function onFile(name: string, does: 'save' | 'inspect'): CtlVerb {
+  return {
+    name,
+    usage: `${name} <file>`,
+    flags: [],
+    takes: [1, 1],
+    parse: ({ args: [file = ''] }) => ({ does, file }),
+  };
+}
+
+const snapshotRestore: CtlVerb = {
+  name: 'snapshot restore',
+  usage:
+    'snapshot restore <file> [--name=e1] [--initial-cluster=e1=http://e1:2380,…] [--initial-cluster-token=T] [--data-dir=D] [--bump-revision=N --mark-compacted]',
+  flags: [
+    'name=',
+    'initial-cluster=',
+    'initial-cluster-token=',
+    'initial-advertise-peer-urls=',
+    'data-dir=',
+    'bump-revision=',
+    'mark-compacted',
+  ],
+  takes: [1, 1],
+  parse({ args: [file = ''], flags }) {
+    const text = (flag: string, otherwise = '') => String(flags[flag] ?? otherwise);
+    const bump = integerOf(flags['bump-revision'], 'number of revisions');
+    if (isProblem(bump)) return bump;
+    if (bump > 0 !== (flags['mark-compacted'] === true))
+      return problem('--mark-compacted required if --revision-bump > 0', 'write both, or neither');
+    const pairs = text('initial-cluster')
+      .split(',')
+      .filter(Boolean)
+      .map((pair) => pair.split('='));
+    const [stray] = pairs.find(([name = '', url = name]) => hostOf(url) !== name) ?? [];
+    if (stray !== undefined)
+      return problem(
+        `the machine of ${stray} is called ${stray} here`,
+        `write ${stray}=http://${stray}:2380`,
+      );
+    return {
+      does: 'restore',
+      file,
+      name: text('name', hostOf(text('initial-advertise-peer-urls'))),
+      members: [...new Set(pairs.map(([name = '']) => name))],
+      token: text('initial-cluster-token', 'etcd-cluster'),
+      directory: text('data-dir'),
+      bump,
+    };
+  },
+};
 
 const compact: CtlVerb = {
   name: 'compact',
@@ -333,57 +402,8 @@ const compact: CtlVerb = {
   takes: [1, 1],
   parse({ args }) {
     const rev = integerOf(args[0], 'revision');
-    return isProblem(rev) ? rev : { to: 'member', kv: { op: 'compact', rev } };
+    return isProblem(rev) ? rev : { does: 'request', kv: { op: 'compact', rev } };
   },
-};
-
-const defrag: CtlVerb = {
-  name: 'defrag',
-  usage: 'defrag',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'defrag' } }),
-};
-
-const alarmList: CtlVerb = {
-  name: 'alarm list',
-  usage: 'alarm list',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'alarms' } }),
-};
-
-const alarmDisarm: CtlVerb = {
-  name: 'alarm disarm',
-  usage: 'alarm disarm',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'alarm', action: 'DEACTIVATE', member: '' } }),
-};
-
-const endpointStatus: CtlVerb = {
-  name: 'endpoint status',
-  usage: 'endpoint status',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'status' } }),
-};
-
-/** Healthy is whoever can read a key linearizably (etcdctl ep_command.go). */
-const endpointHealth: CtlVerb = {
-  name: 'endpoint health',
-  usage: 'endpoint health',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: plainRange({ key: 'health', end: '' }) }),
-};
-
-const authEnable: CtlVerb = {
-  name: 'auth enable',
-  usage: 'auth enable',
-  flags: [],
-  takes: [0, 0],
-  parse: () => ({ to: 'member', kv: { op: 'authEnable' } }),
 };
 
 const userAdd: CtlVerb = {
@@ -398,27 +418,8 @@ const userAdd: CtlVerb = {
       return problem('there is nobody to type a password', 'write it behind the name: ann:secret');
     // Only the first colon parts: a password may have more (etcdctl user_command.go).
     const [name, password] = [given.slice(0, colon), given.slice(colon + 1)];
-    return { to: 'member', kv: { op: 'authUserAdd', name, digest: digestOf(password) } };
+    return { does: 'request', kv: { op: 'authUserAdd', name, digest: digestOf(password) } };
   },
-};
-
-const userGrantRole: CtlVerb = {
-  name: 'user grant-role',
-  usage: 'user grant-role <user> <role>',
-  flags: [],
-  takes: [2, 2],
-  parse: ({ args: [user = '', role = ''] }) => ({
-    to: 'member',
-    kv: { op: 'authGrantRole', user, role },
-  }),
-};
-
-const roleAdd: CtlVerb = {
-  name: 'role add',
-  usage: 'role add <role>',
-  flags: [],
-  takes: [1, 1],
-  parse: ({ args: [name = ''] }) => ({ to: 'member', kv: { op: 'authRoleAdd', name } }),
 };
 
 const roleGrantPermission: CtlVerb = {
@@ -438,11 +439,24 @@ const roleGrantPermission: CtlVerb = {
       perm: upper as Permission['perm'],
       ...interval,
     } as const;
-    return { to: 'member', kv };
+    return { does: 'request', kv };
   },
 };
 
-/** All verbs of etcdctl that are there. A new one is a record above and a line here. */
+const roleRevokePermission: CtlVerb = {
+  name: 'role revoke-permission',
+  usage: 'role revoke-permission <role> <key> [end] [--prefix]',
+  flags: ['prefix', 'from-key'],
+  takes: [2, 3],
+  parse({ args: [role = '', ...keys], flags }) {
+    const interval = keysOf({ args: keys, flags });
+    return isProblem(interval)
+      ? interval
+      : { does: 'request', kv: { op: 'authRevokePerm', role, ...interval } };
+  },
+};
+
+/** All verbs of etcdctl that are there. A new one is a line here, and a record above if it has flags. */
 export const CTL_VERBS: readonly CtlVerb[] = [
   get,
   put,
@@ -453,21 +467,38 @@ export const CTL_VERBS: readonly CtlVerb[] = [
   leaseRevoke,
   leaseTimeToLive,
   leaseKeepAlive,
-  leaseList,
-  memberList,
+  plain('lease list', () => ({ op: 'leases' })),
+  lock,
+  elect,
+  plain('member list', () => ({ op: 'members', isLinearizable: true })),
   memberAdd,
-  memberRemove,
-  memberPromote,
-  endpointStatus,
-  endpointHealth,
-  moveLeader,
+  // A member is given by the id that `member list` prints, or, unlike there, by its name.
+  plain('member remove <member>', (member) => ({ op: 'memberRemove', member })),
+  plain('member promote <member>', (member) => ({ op: 'memberPromote', member })),
+  plain('move-leader <member>', (member) => ({ op: 'moveLeader', member })),
+  atEndpoints('endpoint status', 'status'),
+  atEndpoints('endpoint health', 'health'),
+  atEndpoints('defrag', 'defrag'),
   compact,
-  defrag,
-  alarmList,
-  alarmDisarm,
-  authEnable,
+  { ...compact, name: 'compaction' },
+  plain('alarm list', () => ({ op: 'alarms' })),
+  plain('alarm disarm', () => ({ op: 'alarm', action: 'DEACTIVATE', member: '' })),
+  onFile('snapshot save', 'save'),
+  onFile('snapshot status', 'inspect'),
+  snapshotRestore,
+  plain('auth enable', () => ({ op: 'authEnable' })),
+  plain('auth disable', () => ({ op: 'authDisable' })),
+  plain('auth status', () => ({ op: 'authStatus' })),
   userAdd,
-  userGrantRole,
-  roleAdd,
+  plain('user list', () => ({ op: 'authUsers' })),
+  plain('user get <user>', (name) => ({ op: 'authUserGet', name })),
+  plain('user delete <user>', (name) => ({ op: 'authUserDelete', name })),
+  plain('user grant-role <user> <role>', (user, role) => ({ op: 'authGrantRole', user, role })),
+  plain('user revoke-role <user> <role>', (user, role) => ({ op: 'authRevokeRole', user, role })),
+  plain('role add <role>', (name) => ({ op: 'authRoleAdd', name })),
+  plain('role list', () => ({ op: 'authRoles' })),
+  plain('role get <role>', (name) => ({ op: 'authRoleGet', name })),
+  plain('role delete <role>', (name) => ({ op: 'authRoleDelete', name })),
   roleGrantPermission,
+  roleRevokePermission,
 ];

@@ -1,45 +1,73 @@
+import { suggestion } from '../../suggest';
+import type { Refusal } from '../../verb';
 import { digestOf } from '../kv/auth';
+import { addedMembers } from '../names';
 import { CTL_VERBS, parseTxn } from './commands';
 import {
   type CtlArgs,
   type CtlCall,
+  type CtlDeed,
   type CtlProblem,
   type CtlUser,
   type CtlVerb,
+  FORMATS,
+  hostOf,
   isProblem,
   problem,
 } from './types';
 
 /**
- * Reads what one types behind `etcdctl` (which may be there). Returns what is to be sent, or why the line cannot
- * be carried out and what to write instead.
+ * Reads what one types behind `etcdctl` (which may be there, or `etcdutl`). Returns what is to be done, or why the line
+ * cannot be carried out and what to write instead.
  */
 export function parseCtl(command: string): CtlCall | CtlProblem {
   const [first = '', ...lines] = command.trim().split('\n');
   const split = wordsOfLine(first);
   if ('unfinished' in split)
     return problem('a quote is not closed', `write another ${split.unfinished} at its end`);
-  const unsigned = takeUser(split[0] === 'etcdctl' ? split.slice(1) : split);
-  if (isProblem(unsigned)) return unsigned;
-  const { words, user } = unsigned;
-  const call = /^txn( (-i|--interactive))?$/.test(words.join(' '))
+  const taken = takeGlobals(/^etcd[cu]tl$/.test(split[0] ?? '') ? split.slice(1) : split);
+  if (isProblem(taken)) return taken;
+  const { words, ...globals } = taken;
+  const deed = /^txn( (-i|--interactive))?$/.test(words.join(' '))
     ? parseTxn(lines, parseCtl)
     : lines.some((line) => line.trim() !== '')
       ? problem('only txn has more than one line', 'write each command on its own')
       : parseWords(words);
-  return user === null || isProblem(call) ? call : signed(call, user);
+  if (isProblem(deed)) return deed;
+  const goesOn = deed.does === 'keepAlive' || (deed.does === 'request' && deed.kv.op === 'watch');
+  // Who may watch, and who may renew a lease, is not modelled; what they hear is shown, not printed.
+  if (goesOn && globals.user !== null)
+    return problem('there is no --user for this command here', 'leave --user out');
+  if (goesOn && globals.format !== 'simple')
+    return problem('there is no --write-out for this command here', 'leave -w out');
+  return { ...deed, ...globals };
 }
 
-/** Only requests carry a token here: who may watch, and who may renew a lease, is not modelled. */
-function signed(call: CtlCall, user: CtlUser): CtlCall | CtlProblem {
-  if (call.to === 'member' && call.kv.op !== 'watch') return { ...call, user };
-  return problem(
-    'there is no --user for this command here',
-    'leave --user out; get, put, del, txn, lease, compact, defrag, alarm, auth, user and role take it',
-  );
+/** Why a line cannot stand in a run whose members are these; null = it can. */
+export function refusalOfCtl(command: string, members: readonly string[]): Refusal | null {
+  const call = parseCtl(command);
+  if (isProblem(call)) return { message: call.problem, remedy: call.remedy };
+  if (call.does === 'request' && call.kv.op === 'memberAdd') {
+    const { member } = call.kv;
+    const [founded] = addedMembers([{ do: 'etcdctl', command }]);
+    if (founded !== member || member.length > 24 || member === 'leader' || member === 'follower')
+      return {
+        message: `no member can be called ${member}`,
+        remedy:
+          'write a short name of small letters and digits right behind member add: member add e4',
+      };
+  }
+  const named = [
+    ...call.endpoints.map(hostOf),
+    ...(call.does === 'restore' ? [call.name, ...call.members].filter(Boolean) : []),
+  ];
+  const stranger = named.find((name) => !members.includes(name));
+  return stranger === undefined
+    ? null
+    : { message: `there is no member ${stranger}`, remedy: suggestion(stranger, members) };
 }
 
-function parseWords(words: readonly string[]): CtlCall | CtlProblem {
+function parseWords(words: readonly string[]): CtlDeed | CtlProblem {
   if (words.length === 0) return problem('nothing to do', 'write for instance get foo');
   const verb = verbOf(words);
   if (verb === undefined) return unknown(words);
@@ -63,7 +91,7 @@ function argsOf(verb: CtlVerb, words: readonly string[]): CtlArgs | CtlProblem {
   const args: string[] = [];
   const flags: Record<string, string | true> = {};
   for (let i = 0; i < words.length; i += 1) {
-    const word = words[i] ?? '';
+    const word = words[i] === '-l' && verb.name === 'elect' ? '--listen' : (words[i] ?? '');
     if (!word.startsWith('--')) {
       args.push(word);
       continue;
@@ -92,34 +120,44 @@ function unknown(words: readonly string[]): CtlProblem {
   );
 }
 
-/** Flags that every command of etcdctl knows, wherever they stand; both take a value. */
-const GLOBAL = ['user', 'password'] as const;
+/** Flags that every command of etcdctl knows, wherever they stand; all take a value. */
+const GLOBAL = ['--user', '--password', '--endpoints', '--write-out', '-w', '--command-timeout'];
 
-/** A line without them, and as whom it is to be carried out. */
-interface Unsigned {
-  readonly words: readonly string[];
-  /** null = as nobody. */
-  readonly user: CtlUser | null;
-}
-
-/** Takes `--user name:password`, or `--user name --password password`, out of a line (etcdctl global.go, authCfgFromCmd). */
-function takeUser(line: readonly string[]): Unsigned | CtlProblem {
+/** Takes them out of a line (etcdctl global.go). */
+function takeGlobals(line: readonly string[]) {
   const words: string[] = [];
-  const given: Partial<Record<(typeof GLOBAL)[number], string>> = {};
+  const given: Record<string, string> = {};
+  const endpoints: string[] = [];
   for (let i = 0; i < line.length; i += 1) {
     const word = line[i] ?? '';
-    const flag = GLOBAL.find((name) => word === `--${name}` || word.startsWith(`--${name}=`));
+    const flag = GLOBAL.find((name) => word === name || word.startsWith(`${name}=`));
     if (flag === undefined) {
       words.push(word);
       continue;
     }
-    const value = word.includes('=') ? word.slice(word.indexOf('=') + 1) : line[++i];
-    if (value === undefined)
-      return problem(`flag needs an argument: --${flag}`, 'write --user name:password');
-    given[flag] = value;
+    const value = word === flag ? line[++i] : word.slice(flag.length + 1);
+    if (value === undefined) return problem(`flag needs an argument: ${flag}`, `write ${flag}=…`);
+    if (flag === '--endpoints') endpoints.push(...value.split(','));
+    else given[flag === '-w' ? '--write-out' : flag] = value;
   }
-  const user = userOf(given.user ?? '', given.password ?? '');
-  return isProblem(user) ? user : { words, user };
+  const user = userOf(given['--user'] ?? '', given['--password'] ?? '');
+  if (isProblem(user)) return user;
+  const format = FORMATS.find((name) => name === (given['--write-out'] ?? 'simple'));
+  if (format === undefined)
+    return problem('unsupported output format', `write one of ${FORMATS.join(', ')}`);
+  const timeout = timeoutOf(given['--command-timeout']);
+  return isProblem(timeout) ? timeout : { words, user, endpoints, format, timeout };
+}
+
+function timeoutOf(text: string | undefined): number | null | CtlProblem {
+  if (text === undefined) return null;
+  const [, count, unit] = /^([1-9]\d{0,5})(ms|s|m)$/.exec(text) ?? [];
+  if (count === undefined)
+    return problem(
+      `invalid argument "${text}" for "--command-timeout" flag`,
+      'write for instance 500ms, 30s or 2m',
+    );
+  return Number(count) * (unit === 'ms' ? 1_000 : unit === 's' ? 1_000_000 : 60_000_000);
 }
 
 function userOf(user: string, password: string): CtlUser | null | CtlProblem {

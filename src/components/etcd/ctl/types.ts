@@ -4,24 +4,57 @@ import type { Interval } from '../mvcc/types';
 
 /** etcdctl: what one types, and what is sent for it. */
 
-/** Something that only the cluster as a whole can do; the rest is a request to one member. */
-export type ClusterCommand =
-  | { readonly do: 'memberAdd'; readonly name: string; readonly learner: boolean }
-  | { readonly do: 'memberRemove'; readonly name: string }
-  | { readonly do: 'memberPromote'; readonly name: string }
-  | { readonly do: 'moveLeader'; readonly name: string };
-
 /** Who carries a command out (`--user`); passwords go no further than their digest. */
 export interface CtlUser {
   readonly name: string;
   readonly digest: string;
 }
 
-export type CtlCall =
-  | { readonly to: 'member'; readonly kv: KvRequest | LocalRequest; readonly user?: CtlUser }
+/** What a command does; `programs.ts` says how. */
+export type CtlDeed =
+  | { readonly does: 'request'; readonly kv: KvRequest | LocalRequest; readonly valueOnly?: true }
   /** Renews a lease again and again, each third of its time (clientv3 lease.go). */
-  | { readonly to: 'keepAlive'; readonly id: number }
-  | { readonly to: 'cluster'; readonly command: ClusterCommand };
+  | { readonly does: 'keepAlive'; readonly id: number }
+  /** At every endpoint; `isCluster` = at every member. */
+  | { readonly does: 'status' | 'health' | 'defrag'; readonly isCluster: boolean }
+  /** `ttl` in seconds; a lock has no value. */
+  | {
+      readonly does: 'lock' | 'elect';
+      readonly name: string;
+      readonly value: string;
+      readonly ttl: number;
+    }
+  | { readonly does: 'observe'; readonly name: string }
+  | { readonly does: 'save' | 'inspect'; readonly file: string }
+  | {
+      readonly does: 'restore';
+      readonly file: string;
+      /** '' and none = the member at which it is run, alone. */
+      readonly name: string;
+      readonly members: readonly string[];
+      readonly token: string;
+      /** '' = the one in use. */
+      readonly directory: string;
+      readonly bump: number;
+    };
+
+export const FORMATS = ['simple', 'json', 'fields', 'table'] as const;
+export type Format = (typeof FORMATS)[number];
+
+/** A whole command line. */
+export type CtlCall = CtlDeed & {
+  readonly user: CtlUser | null;
+  /** As they were written; none = the member at which it is run. */
+  readonly endpoints: readonly string[];
+  readonly format: Format;
+  /** --command-timeout in microseconds; null = not given. */
+  readonly timeout: number | null;
+};
+
+/** The member behind an address: `e1`, `e1:2379`, `https://e1:2379`. */
+export function hostOf(address: string): string {
+  return address.replace(/^https?:\/\//, '').replace(/:\d+\/?$/, '');
+}
 
 /** A line that cannot be carried out: why, and what to write instead. */
 export interface CtlProblem {
@@ -44,7 +77,7 @@ export interface CtlVerb {
   readonly flags: readonly string[];
   /** How many arguments, least and most. */
   readonly takes: readonly [number, number];
-  readonly parse: (given: CtlArgs) => CtlCall | CtlProblem;
+  readonly parse: (given: CtlArgs) => CtlDeed | CtlProblem;
 }
 
 export function problem(problem: string, remedy: string): CtlProblem {

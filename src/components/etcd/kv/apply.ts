@@ -55,7 +55,9 @@ export function applyRequest(store: Store, request: KvRequest, limits: KvLimits)
     case 'txn':
       return write(store, request);
     case 'compact': {
-      const error = compactionError(store, request.rev);
+      // A new store counts as compacted at -1.
+      const isFirst = request.rev === 0 && store.wasCompacted === undefined;
+      const error = isFirst ? null : compactionError(store, request.rev);
       if (error !== null) return refused(store, error);
       return answered(compacted(store, request.rev, limits), { op: 'done', rev: store.revision });
     }
@@ -72,6 +74,8 @@ export function applyRequest(store: Store, request: KvRequest, limits: KvLimits)
     }
     case 'alarm':
       return alarm(store, request);
+    case 'publish':
+      return answered(published(store, request), { op: 'done', rev: store.revision });
     default:
       return changeAuth(store, request);
   }
@@ -96,19 +100,29 @@ function write(store: Store, request: PutRequest | DeleteRequest | TxnRequest): 
   return answered({ ...written(store, writing), leases: ledger.leases }, response);
 }
 
-function compacted(store: Store, revision: number, limits: KvLimits): Store {
+export function compacted(store: Store, revision: number, limits: KvLimits): Store {
   const next = { ...store, ...compact(store, revision, limits.losesDeletion ?? false) };
   const kept = new Set([...next.changes]);
   let bytes = 0;
   for (const change of store.changes) if (!kept.has(change)) bytes += sizeOf(change.kv);
-  return { ...next, bytes: freed(store.bytes, bytes) };
+  return { ...next, bytes: freed(store.bytes, bytes), wasCompacted: true };
+}
+
+function published(store: Store, { name, id }: Extract<KvRequest, { op: 'publish' }>): Store {
+  const { cluster } = store;
+  const record = cluster.members[name];
+  if (record?.id !== id || record.isStarted) return store;
+  const members = { ...cluster.members, [name]: { ...record, isStarted: true } };
+  return { ...store, cluster: { ...cluster, members } };
 }
 
 function alarm(store: Store, request: Extract<KvRequest, { op: 'alarm' }>): Applied {
   const { action, member } = request;
   const isThis = (one: Store['alarms'][number]) => member === '' || one.member === member;
   const others = store.alarms.filter((one) => !isThis(one));
-  const alarms = action === 'ACTIVATE' ? [...others, { member, type: 'NOSPACE' as const }] : others;
+  const id = store.cluster.members[member]?.id ?? '0';
+  const alarms =
+    action === 'ACTIVATE' ? [...others, { member, id, type: 'NOSPACE' as const }] : others;
   return answered(
     { ...store, alarms },
     { op: 'alarm', rev: store.revision, disarmed: store.alarms.length - others.length },
@@ -119,7 +133,8 @@ function changeAuth(store: Store, request: AuthRequest): Applied {
   const outcome = applyAuth(store.auth, request);
   if ('grpc' in outcome) return refused(store, outcome);
   const next = { ...store, auth: outcome.auth };
-  const { token } = outcome;
+  const { token, facts } = outcome;
+  if (facts !== undefined) return answered(next, { op: 'auth', rev: store.revision, ...facts });
   return answered(
     next,
     token === undefined

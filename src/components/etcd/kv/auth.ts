@@ -4,11 +4,14 @@ import type { Interval, TxnOp } from '../mvcc/types';
 import {
   AUTH_FAILED,
   AUTH_NOT_ENABLED,
+  INVALID_AUTH_MANAGEMENT,
   INVALID_TOKEN,
   PERMISSION_DENIED,
+  PERMISSION_NOT_GRANTED,
   ROLE_EMPTY,
   ROLE_EXISTS,
   ROLE_NOT_FOUND,
+  ROLE_NOT_GRANTED,
   ROOT_ROLE_MISSING,
   ROOT_USER_MISSING,
   type RpcError,
@@ -17,7 +20,16 @@ import {
   USER_NOT_FOUND,
 } from '../sim/errors';
 import { leaseOf } from './leases';
-import type { Auth, AuthRequest, KvRequest, Permission, Store } from './types';
+import type {
+  Auth,
+  AuthFacts,
+  AuthRequest,
+  AuthUser,
+  KvRequest,
+  LocalRequest,
+  Permission,
+  Store,
+} from './types';
 
 const ROOT = 'root';
 
@@ -26,14 +38,17 @@ export function digestOf(password: string): string {
   return sha256Hex(`etcd ${password}`);
 }
 
-/** Applies a change of users and roles, or a login (auth/store.go). */
-export function applyAuth(
-  auth: Auth,
-  request: AuthRequest,
-): { readonly auth: Auth; readonly token?: string } | RpcError {
-  const changed = (change: Partial<Auth>) => ({
-    auth: { ...auth, revision: auth.revision + 1, ...change },
-  });
+type Outcome =
+  | { readonly auth: Auth; readonly token?: string; readonly facts?: AuthFacts }
+  | RpcError;
+
+function withChange(auth: Auth, change: Partial<Auth>): Outcome {
+  return { auth: { ...auth, revision: auth.revision + 1, ...change } };
+}
+
+/** Applies a change of users and roles, a question about them, or a login: all go through the log (auth/store.go). */
+export function applyAuth(auth: Auth, request: AuthRequest): Outcome {
+  const changed = (change: Partial<Auth>) => withChange(auth, change);
   switch (request.op) {
     case 'authEnable': {
       const root = auth.users.get(ROOT);
@@ -69,7 +84,67 @@ export function applyAuth(
     }
     case 'authLogin':
       return login(auth, request);
+    default:
+      return asked(auth, request) ?? takenAway(auth, request);
   }
+}
+
+/** null = it is no question. */
+function asked(auth: Auth, request: AuthRequest): Outcome | null {
+  switch (request.op) {
+    case 'authStatus':
+      return { auth, facts: { enabled: auth.enabled, authRevision: auth.revision } };
+    case 'authUsers':
+      return { auth, facts: { users: [...auth.users.keys()] } };
+    case 'authRoles':
+      return { auth, facts: { roles: [...auth.roles.keys()] } };
+    case 'authUserGet': {
+      const user = auth.users.get(request.name);
+      return user === undefined ? USER_NOT_FOUND : { auth, facts: { roles: user.roles } };
+    }
+    case 'authRoleGet': {
+      const held = auth.roles.get(request.name);
+      if (held === undefined) return ROLE_NOT_FOUND;
+      return { auth, facts: { perm: held.toSorted((a, b) => (a.key < b.key ? -1 : 1)) } };
+    }
+    default:
+      return null;
+  }
+}
+
+/** While authentication is on, nothing may be taken from root: nobody could switch it off again. */
+function takenAway(auth: Auth, request: AuthRequest): Outcome {
+  const { users, roles, tokens, enabled } = auth;
+  if (request.op === 'authRevokePerm') {
+    const held = roles.get(request.role);
+    if (held === undefined) return ROLE_NOT_FOUND;
+    const left = held.filter(({ key, end }) => key !== request.key || end !== request.end);
+    if (left.length === held.length) return PERMISSION_NOT_GRANTED;
+    return withChange(auth, { roles: roles.with(request.role, left) });
+  }
+  if (request.op === 'authRevokeRole') {
+    if (enabled && request.user === ROOT && request.role === ROOT) return INVALID_AUTH_MANAGEMENT;
+    const user = users.get(request.user);
+    if (user === undefined) return USER_NOT_FOUND;
+    if (!user.roles.includes(request.role)) return ROLE_NOT_GRANTED;
+    return withChange(auth, { users: users.with(request.user, without(user, request.role)) });
+  }
+  // Only the two deletions are left.
+  const { op, name } = request as AuthRequest & { readonly name: string };
+  if (enabled && name === ROOT) return INVALID_AUTH_MANAGEMENT;
+  if (op === 'authUserDelete') {
+    const others = SortedMap.of([...tokens].map(([token, of]) => [token, of === name ? '' : of]));
+    return users.has(name)
+      ? withChange(auth, { users: users.without(name), tokens: others })
+      : USER_NOT_FOUND;
+  }
+  if (!roles.has(name)) return ROLE_NOT_FOUND;
+  const bereft = SortedMap.of([...users].map(([each, user]) => [each, without(user, name)]));
+  return withChange(auth, { roles: roles.without(name), users: bereft });
+}
+
+function without(user: AuthUser, role: string): AuthUser {
+  return { ...user, roles: user.roles.filter((held) => held !== role) };
 }
 
 function login(
@@ -90,17 +165,19 @@ export function permissionError(
   token: string | null,
 ): RpcError | null {
   const { auth } = store;
-  if (!auth.enabled || request.op === 'authLogin' || request.op === 'alarm') return null;
+  if (!auth.enabled || UNJUDGED.includes(request.op)) return null;
   // Revoking a lease deletes its keys (checkLeasePuts).
   const leased =
     request.op === 'leaseRevoke' ? [...(leaseOf(store, request.id)?.keys.keys() ?? [])] : [];
   const isOpen = OPEN.includes(request.op) && leased.length === 0;
   if (token === null) return isOpen ? null : USER_EMPTY;
   const name = auth.tokens.get(token);
-  if (name === undefined) return INVALID_TOKEN;
+  if (!name) return INVALID_TOKEN;
   const user = auth.users.get(name);
   if (user === undefined) return PERMISSION_DENIED;
   if (isOpen || user.roles.includes(ROOT)) return null;
+  if (request.op === 'authUserGet' && request.name === name) return null;
+  if (request.op === 'authRoleGet' && user.roles.includes(request.name)) return null;
   const held = user.roles.flatMap((role) => auth.roles.get(role) ?? []);
   const may =
     request.op === 'leaseRevoke'
@@ -109,7 +186,8 @@ export function permissionError(
   return may ? null : PERMISSION_DENIED;
 }
 
-type Judged = KvRequest | { readonly op: 'defrag' };
+type Judged = KvRequest | LocalRequest;
+const UNJUDGED: readonly Judged['op'][] = ['authLogin', 'alarm', 'publish'];
 /** Nobody has to log in for these, unless they touch keys. */
 const OPEN: readonly Judged['op'][] = ['compact', 'leaseGrant', 'leaseRevoke'];
 
@@ -130,7 +208,7 @@ function mayDo(held: readonly Permission[], request: Judged): boolean {
         [...request.success, ...request.failure].every((op: TxnOp) => mayDo(held, op))
       );
     default:
-      // Users, roles and defragmentation are for root (v3rpc, isAdmin).
+      // Users, roles, members, snapshots and defragmentation are for root (v3rpc, isAdmin).
       return false;
   }
 }

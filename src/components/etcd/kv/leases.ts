@@ -4,7 +4,7 @@ import { Writing } from '../mvcc/txn';
 import { answer, answerWith } from '../sim/answers';
 import type { RpcError } from '../sim/errors';
 import { LEASE_EXISTS, LEASE_NOT_FOUND, LEASE_TTL_TOO_LARGE } from '../sim/errors';
-import { noteServer, raftInput, send } from '../sim/memberTurn';
+import { noteServer, peerId, raftInput, send } from '../sim/memberTurn';
 import type {
   Command,
   LeaseAnswerBody,
@@ -180,7 +180,7 @@ export function askLeader(turn: MemberTurn, waiting: Waiting): void {
     return;
   }
   const body: LeaseForwardBody = { type: 'LeaseForward', id: waiting.id, peer: config.name, kv };
-  send(turn, `${config.peersUnder ?? 'etcd/'}${raft.lead}`, body);
+  send(turn, peerId(turn, raft.lead ?? ''), body);
 }
 
 /** Another member asks for its client. Whoever does not lead says nothing: the asker tries again with the next leader. */
@@ -188,7 +188,7 @@ export function answerForward(turn: MemberTurn, { id, peer, kv }: LeaseForwardBo
   const { raft, config } = turn.member;
   if (raft.lead !== config.name) return;
   const body: LeaseAnswerBody = { type: 'LeaseAnswer', id, response: aboutLease(turn, kv) };
-  send(turn, `${config.peersUnder ?? 'etcd/'}${peer}`, body);
+  send(turn, peerId(turn, peer), body);
 }
 
 export function hearLeader(turn: MemberTurn, { id, response }: LeaseAnswerBody): void {

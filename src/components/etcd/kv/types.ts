@@ -21,7 +21,31 @@ export interface Store extends Mvcc {
   readonly alarms: readonly Alarm[];
   readonly auth: Auth;
   readonly bytes: Bytes;
+  readonly cluster: Membership;
+  /** There has been a compaction, be it at revision 0. */
+  readonly wasCompacted?: true;
 }
+
+/** Who belongs to the cluster (etcdserver/api/membership); ids are sixteen hexadecimal digits. */
+export interface Membership {
+  readonly id: string;
+  /** By their names. A name that is used again stands for another member, with another id. */
+  readonly members: Readonly<Record<string, MemberRecord>>;
+  readonly removed: readonly string[];
+  /** Nobody has come or gone since the run began. */
+  readonly isAsFounded: boolean;
+}
+export interface MemberRecord {
+  readonly id: string;
+  /** It has joined at some time. That says nothing of whether it runs. */
+  readonly isStarted: boolean;
+  readonly isLearner: boolean;
+}
+
+/** `member` = its id, or its name. */
+export type MemberRequest =
+  | { readonly op: 'memberAdd'; readonly member: string; readonly isLearner: boolean }
+  | { readonly op: 'memberRemove' | 'memberPromote'; readonly member: string };
 
 export interface Lease {
   readonly id: number;
@@ -32,7 +56,9 @@ export interface Lease {
 }
 
 export interface Alarm {
+  /** Its name. */
   readonly member: string;
+  readonly id: string;
   readonly type: 'NOSPACE';
 }
 
@@ -65,11 +91,19 @@ export type LeaseRequest =
   | { readonly op: 'leaseGrant'; readonly id: number; readonly ttl: number }
   | { readonly op: 'leaseRevoke'; readonly id: number };
 export type AuthRequest =
-  | { readonly op: 'authEnable' }
-  | { readonly op: 'authDisable' }
+  | { readonly op: 'authEnable' | 'authDisable' | 'authStatus' | 'authUsers' | 'authRoles' }
+  | {
+      readonly op: 'authUserGet' | 'authUserDelete' | 'authRoleGet' | 'authRoleDelete';
+      readonly name: string;
+    }
   | { readonly op: 'authUserAdd'; readonly name: string; readonly digest: string }
   | { readonly op: 'authRoleAdd'; readonly name: string }
-  | { readonly op: 'authGrantRole'; readonly user: string; readonly role: string }
+  | {
+      readonly op: 'authGrantRole' | 'authRevokeRole';
+      readonly user: string;
+      readonly role: string;
+    }
+  | ({ readonly op: 'authRevokePerm'; readonly role: string } & Interval)
   | ({ readonly op: 'authGrantPerm'; readonly role: string } & Permission)
   | { readonly op: 'authLogin'; readonly name: string; readonly digest: string };
 
@@ -79,6 +113,8 @@ export type KvRequest =
   | LeaseRequest
   | AuthRequest
   | { readonly op: 'compact'; readonly rev: number }
+  /** A process that has started says so (etcdserver server.go, publish). */
+  | { readonly op: 'publish'; readonly name: string; readonly id: string }
   | { readonly op: 'alarm'; readonly action: 'ACTIVATE' | 'DEACTIVATE'; readonly member: string };
 
 export type KvResponse =
@@ -89,16 +125,31 @@ export type KvResponse =
   | { readonly op: 'leaseGrant'; readonly rev: number; readonly id: number; readonly ttl: number }
   | { readonly op: 'authLogin'; readonly rev: number; readonly token: string }
   | { readonly op: 'alarm'; readonly rev: number; readonly disarmed: number }
+  | ({ readonly op: 'auth'; readonly rev: number } & AuthFacts)
   | { readonly op: 'done'; readonly rev: number };
 
-/** What a member answers without an entry of the log. */
+/** What a question about users and roles has asked for, by the names of the API. */
+export interface AuthFacts {
+  readonly users?: readonly string[];
+  readonly roles?: readonly string[];
+  readonly perm?: readonly Permission[];
+  readonly enabled?: boolean;
+  readonly authRevision?: number;
+}
+
+/** What asks nothing of the key space through the log. */
 export type LocalRequest =
+  | MemberRequest
+  | { readonly op: 'moveLeader'; readonly member: string }
+  /** Only opens a connection. */
+  | { readonly op: 'connect' }
+  | { readonly op: 'snapshot' }
   | { readonly op: 'leaseKeepAlive'; readonly id: number }
   | { readonly op: 'leaseTTL'; readonly id: number; readonly keys: boolean }
   | { readonly op: 'leases' }
   | { readonly op: 'alarms' }
   | { readonly op: 'status' }
-  | { readonly op: 'members' }
+  | { readonly op: 'members'; readonly isLinearizable: boolean }
   | { readonly op: 'defrag' }
   | ({ readonly op: 'watch'; readonly startRev: number } & WatchFilter)
   | { readonly op: 'watchCancel'; readonly id: string }
@@ -124,13 +175,14 @@ export type LocalResponse =
   | { readonly op: 'leases'; readonly rev: number; readonly ids: readonly number[] }
   | { readonly op: 'alarms'; readonly rev: number; readonly alarms: readonly Alarm[] }
   | { readonly op: 'defrag'; readonly rev: number }
+  | { readonly op: 'snapshot'; readonly rev: number; readonly store: Store }
   | {
       readonly op: 'status';
       readonly rev: number;
-      readonly member: string;
       /** Bytes of the database file. */
       readonly dbSize: number;
       readonly dbSizeInUse: number;
+      /** Its id. */
       readonly leader: string | null;
       readonly isLearner: boolean;
       readonly raftTerm: number;
@@ -141,7 +193,9 @@ export type LocalResponse =
   | {
       readonly op: 'members';
       readonly rev: number;
-      readonly members: readonly { readonly name: string; readonly isLearner: boolean }[];
+      readonly members: Membership['members'];
+      /** The id of the member that was added, removed, promoted or made leader; '' = it is only a list. */
+      readonly changed: string;
     };
 
 export type Applied =
@@ -159,6 +213,12 @@ export interface KvLimits {
 }
 
 const LOCAL = new Set<string>([
+  'memberAdd',
+  'memberRemove',
+  'memberPromote',
+  'moveLeader',
+  'connect',
+  'snapshot',
   'leaseKeepAlive',
   'leaseTTL',
   'leases',
@@ -171,7 +231,6 @@ const LOCAL = new Set<string>([
   'watchProgress',
 ] satisfies LocalRequest['op'][]);
 
-/** Whether a request needs no entry of the log. */
 export function isLocal(request: KvRequest | LocalRequest): request is LocalRequest {
   return LOCAL.has(request.op);
 }

@@ -56,10 +56,10 @@ export function tellWatchers(turn: MemberTurn): void {
   turn.member.watchers = next;
 }
 
-/** Nobody listens: the machine refuses the connection, and whoever wants to watch tries the next member. */
-export function refuseWatch(turn: MemberTurn, body: MemberBody): void {
+/** Nobody listens: the machine refuses the connection, and whoever wants to watch tries the next member. False = it is no watch. */
+export function refuseWatch(turn: MemberTurn, body: MemberBody): boolean {
   if (body.type !== 'Request' || body.operation.op !== 'kv' || body.operation.kv.op !== 'watch')
-    return;
+    return false;
   const refused: WatchResponseBody = {
     type: 'Watch',
     id: body.id,
@@ -69,6 +69,7 @@ export function refuseWatch(turn: MemberTurn, body: MemberBody): void {
     events: [],
   };
   send(turn, body.client, refused);
+  return true;
 }
 
 /** The process ends, and with it the connections. */

@@ -1,5 +1,5 @@
 import type { Interval } from '../mvcc/types';
-import type { KvRequest, LocalRequest } from './types';
+import type { Alarm, AuthRequest, KvRequest, LocalRequest } from './types';
 
 /** A request as one would type it behind `etcdctl`; a machine's text, in no language. */
 export function wordsOf(request: KvRequest | LocalRequest): string {
@@ -32,6 +32,20 @@ export function wordsOf(request: KvRequest | LocalRequest): string {
       return 'endpoint status';
     case 'members':
       return 'member list';
+    case 'memberAdd':
+      return `member add ${request.member}${request.isLearner ? ' --learner' : ''}`;
+    case 'memberRemove':
+      return `member remove ${request.member}`;
+    case 'memberPromote':
+      return `member promote ${request.member}`;
+    case 'moveLeader':
+      return `move-leader ${request.member}`;
+    case 'publish':
+      return `publish ${request.name}`;
+    case 'connect':
+      return 'connect';
+    case 'snapshot':
+      return 'snapshot save';
     case 'defrag':
       return 'defrag';
     case 'watch':
@@ -45,7 +59,7 @@ export function wordsOf(request: KvRequest | LocalRequest): string {
   }
 }
 
-function authWords(request: Extract<KvRequest, { op: `auth${string}` }>): string {
+function authWords(request: AuthRequest): string {
   switch (request.op) {
     case 'authEnable':
       return 'auth enable';
@@ -59,9 +73,32 @@ function authWords(request: Extract<KvRequest, { op: `auth${string}` }>): string
       return `user grant-role ${request.user} ${request.role}`;
     case 'authGrantPerm':
       return `role grant-permission ${request.role} ${request.perm.toLowerCase()} ${keys(request)}`;
+    case 'authStatus':
+      return 'auth status';
+    case 'authUsers':
+      return 'user list';
+    case 'authRoles':
+      return 'role list';
+    case 'authUserGet':
+      return `user get ${request.name}`;
+    case 'authRoleGet':
+      return `role get ${request.name}`;
+    case 'authUserDelete':
+      return `user delete ${request.name}`;
+    case 'authRoleDelete':
+      return `role delete ${request.name}`;
+    case 'authRevokeRole':
+      return `user revoke-role ${request.user} ${request.role}`;
+    case 'authRevokePerm':
+      return `role revoke-permission ${request.role} ${keys(request)}`;
     case 'authLogin':
       return `login ${request.name}`;
   }
+}
+
+/** As etcd writes it, the member's id in decimal. */
+export function wordsOfAlarm({ id, type }: Alarm): string {
+  return `memberID:${BigInt(`0x${id}`)} alarm:${type} `;
 }
 
 /** etcdctl writes lease ids in hexadecimal. */

@@ -29,6 +29,8 @@ export interface RaftWitness {
   /** By index: what was committed there first. Position 0 stands for index 1. */
   readonly committed: AppendList<Sighting | null>;
   readonly violations: readonly Violation[];
+  /** Histories that operators have begun beside the first one, by their names. */
+  readonly others?: Readonly<Record<string, RaftWitness>>;
 }
 interface Sighting {
   readonly term: Term;
@@ -75,6 +77,17 @@ export function witness(before: RaftWitness, change: NodeChange): RaftWitness {
   return found.length === 0
     ? next
     : { ...next, violations: [...next.violations, ...found].slice(0, MOST) };
+}
+
+/**
+ * The same for a node of the history `lineage`; '' = the first. Raft promises nothing between a cluster and one that was
+ * restored from its backup, or forced out of one of its members. Whoever comes to such a history anew may begin it again.
+ */
+export function witnessIn(before: RaftWitness, lineage: string, change: NodeChange): RaftWitness {
+  if (lineage === '') return witness(before, change);
+  const known = change.before === null ? undefined : before.others?.[lineage];
+  const own = witness({ ...(known ?? startWitness()), violations: before.violations }, change);
+  return { ...before, violations: own.violations, others: { ...before.others, [lineage]: own } };
 }
 
 /** More contradictions than this explain nothing further. */

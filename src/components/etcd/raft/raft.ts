@@ -187,7 +187,7 @@ function handle(turn: Turn, input: RaftInput): Refusal | null {
       stored(turn, input.index, input.term);
       return null;
     case 'applied':
-      applied(turn, input.to);
+      applied(turn, input.to, input.rejected);
       return null;
     case 'compact':
       node.log = compactTo(node.log, input.index, { config: node.config, data: input.data });
@@ -287,12 +287,13 @@ function stored(turn: Turn, index: Index, term: number): void {
 }
 
 /** What the host has applied; changes of membership in it take effect now. */
-function applied(turn: Turn, to: Index): void {
+function applied(turn: Turn, to: Index, rejected?: readonly Index[]): void {
   const from = turn.node.applied + 1;
   const entries = entriesBetween(turn.node.log, from, to);
   turn.node.applied = Math.max(turn.node.applied, to);
   for (const { change, index } of entries) {
-    if (change !== undefined) applyMembershipChange(turn, change, index);
+    if (change !== undefined && !rejected?.includes(index))
+      applyMembershipChange(turn, change, index);
   }
   const { node } = turn;
   if (node.role === 'leader' && node.config.autoLeave && node.applied >= node.pendingConfIndex) {

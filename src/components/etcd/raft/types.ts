@@ -244,7 +244,8 @@ export type RaftInput =
   /** The node's own disk has stored everything up to this (index, term): self-acknowledged messages follow as `message`. */
   | { readonly type: 'stored'; readonly index: Index; readonly term: Term }
   /** The host has applied everything up to `to`; configuration changes in it take effect now. */
-  | { readonly type: 'applied'; readonly to: Index }
+  /** `rejected`: changes of membership among them that the host has found invalid; they change nothing. */
+  | { readonly type: 'applied'; readonly to: Index; readonly rejected?: readonly Index[] }
   | { readonly type: 'compact'; readonly index: Index; readonly data: unknown }
   | { readonly type: 'setOptions'; readonly options: Partial<RaftOptions> };
 

@@ -1,11 +1,11 @@
-import { isLocal } from '../kv/types';
 import type { TxnOp, TxnRequest } from '../mvcc/types';
-import type { MemberTurn, Operation, ResponseBody, Waiting } from '../types';
+import type { MemberTurn, Operation, RequestBody, ResponseBody, Waiting } from '../types';
 import {
   DEADLINE_EXCEEDED,
   LEADER_CHANGED,
   NO_LEADER,
   type RpcError,
+  rpc,
   TIMEOUT,
   TIMEOUT_CONNECTION_LOST,
   TIMEOUT_LEADER_FAILURE,
@@ -36,17 +36,18 @@ export function refusalOf({ message, grpc }: RpcError): Answer {
 /** Keeps a request until it is answered or its time is up. */
 export function wait(
   turn: MemberTurn,
-  request: Pick<Waiting, 'id' | 'client' | 'operation'>,
+  request: Omit<RequestBody, 'type'>,
   stage: 'blocked' | 'reading',
 ): Waiting {
   const limit = requestTimeout(turn);
-  const { id, client, operation } = request;
+  const { id, client, operation, deadline } = request;
   const waiting: Waiting = {
     id,
     client,
     operation,
     since: turn.now,
     dueAt: turn.now + limit,
+    deadline,
     stage,
     readIndex: 0,
   };
@@ -57,7 +58,7 @@ export function wait(
 }
 
 /** etcd's ReqTimeout: 5 s for queueing and processing, plus two election timeouts (etcdserver config.go). */
-function requestTimeout(turn: MemberTurn): number {
+export function requestTimeout(turn: MemberTurn): number {
   const { tick, raft } = turn.member.config;
   return 5_000_000 + 2 * raft.electionTick * tick;
 }
@@ -66,11 +67,20 @@ function requestTimeout(turn: MemberTurn): number {
 export function expire(turn: MemberTurn, id: string): void {
   const waiting = turn.member.waiting.find((candidate) => candidate.id === id);
   if (waiting === undefined) return;
+  answer(turn, id, refusalOf(timeoutOf(turn, waiting)));
+}
+
+/** Only a leader can answer these, so nothing was proposed (v3_server.go, waitLeader). */
+const FOR_THE_LEADER = ['leaseKeepAlive', 'leaseTTL', 'memberPromote'];
+
+function timeoutOf(turn: MemberTurn, waiting: Waiting): RpcError {
   const { operation, stage } = waiting;
-  // Only a leader knows how long a lease has left, so nothing was proposed (v3_server.go, waitLeader).
-  if (stage === 'blocked' && operation.op === 'kv' && isLocal(operation.kv))
-    answer(turn, id, refusalOf({ grpc: 'Unavailable', message: NO_LEADER }));
-  else answer(turn, id, { ok: false, value: null, error: timeoutText(turn, waiting) });
+  if (stage !== 'blocked') return rpc('Unavailable', timeoutText(turn, waiting));
+  if (operation.op === 'kv' && FOR_THE_LEADER.includes(operation.kv.op))
+    return rpc('Unavailable', NO_LEADER);
+  // Go's own error leaves the server as it is; the gRPC of 3.5 knows a code for it.
+  const isOld = turn.member.config.release === '3.4';
+  return rpc(isOld ? 'Unknown' : 'DeadlineExceeded', DEADLINE_EXCEEDED);
 }
 
 /** Answers a waiting request, if it still waits. */
@@ -84,15 +94,25 @@ export function answer(turn: MemberTurn, id: string, result: Answer): void {
   respond(turn, waiting, result);
 }
 
+/** In the place of a client: what a scenario or a viewer does to the cluster. A refusal is noted. */
+export const BY_HAND = '';
+
 export function respond(
   turn: MemberTurn,
   request: { readonly id: string; readonly client: string },
   result: Answer,
 ): void {
+  const { store, disk, raft } = turn.member;
+  if (request.client === BY_HAND) {
+    if (!result.ok) noteServer(turn, 'refused', { request: 'member', error: result.error });
+    return;
+  }
   const body: ResponseBody = {
     type: 'Response',
     id: request.id,
-    revision: turn.member.store.revision,
+    revision: store.revision,
+    by: disk.identity,
+    term: raft.term,
     ...result,
   };
   noteServer(turn, 'answered', { request: request.id, ok: result.ok, error: result.error });
@@ -109,7 +129,7 @@ const READ_RETRY = 500_000;
 /** Asks Raft for the index that a linearizable read must have seen. */
 export function beginRead(turn: MemberTurn, waiting: Waiting): void {
   raftInput(turn, { type: 'readIndex', context: waiting.id });
-  if (!turn.member.config.retriesReads) return;
+  if (turn.member.config.release === '3.4') return;
   const body = { type: 'READ_RETRY', id: waiting.id };
   turn.effects.push({ kind: 'timer', key: `retry/${waiting.id}`, after: READ_RETRY, body });
 }
@@ -123,7 +143,7 @@ export function retryRead(turn: MemberTurn, id: string): void {
 export function abandonReads(turn: MemberTurn): void {
   for (const waiting of turn.member.waiting) {
     if (waiting.stage !== 'reading') continue;
-    answer(turn, waiting.id, { ok: false, value: null, error: LEADER_CHANGED });
+    answer(turn, waiting.id, refusalOf(rpc('Unavailable', LEADER_CHANGED)));
   }
 }
 
@@ -135,7 +155,6 @@ const CONNECTION_TIMEOUT = 5_000_000;
  * a leader elected here after the request began, a lost connection, or nothing to say.
  */
 function timeoutText(turn: MemberTurn, waiting: Waiting): string {
-  if (waiting.stage === 'blocked') return DEADLINE_EXCEEDED;
   if (isRead(waiting.operation)) return TIMEOUT;
   const { raft, leadElectedAt, config } = turn.member;
   if (leadElectedAt !== null) {
@@ -155,16 +174,17 @@ function reachesQuorum(turn: MemberTurn): boolean {
   return reached > voters.length / 2;
 }
 
-function isHeard(turn: MemberTurn, peer: string): boolean {
+export function isHeard(turn: MemberTurn, peer: string): boolean {
   const at = turn.member.heard[peer];
   return at !== undefined && turn.now - at <= CONNECTION_TIMEOUT;
 }
 
-/** Whether an operation only reads keys: those go by ReadIndex instead of the log. */
+/** Whether an operation only reads what the cluster agrees on: those go by ReadIndex instead of the log. */
 export function isRead(operation: Operation): boolean {
   if (operation.op !== 'kv') return operation.op === 'get';
   const { kv } = operation;
-  return kv.op === 'range' || (kv.op === 'txn' && isReadOnly(kv));
+  if (kv.op === 'members') return kv.isLinearizable;
+  return kv.op === 'range' || kv.op === 'alarms' || (kv.op === 'txn' && isReadOnly(kv));
 }
 
 function isReadOnly({ success, failure }: TxnRequest): boolean {

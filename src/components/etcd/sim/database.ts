@@ -20,6 +20,7 @@ export const EMPTY_STORE: Store = {
   alarms: [],
   auth: NO_AUTH,
   bytes: EMPTY_BYTES,
+  cluster: { id: '', members: {}, removed: [], isAsFounded: true },
 };
 
 /** The store after a transaction, with what it takes in the file. */

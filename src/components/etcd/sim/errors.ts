@@ -18,14 +18,11 @@ export const NO_LEADER = 'etcdserver: no leader';
 export const PROPOSAL_DROPPED = 'raft proposal dropped';
 /** Go's context.DeadlineExceeded: the client's own limit, or a proposal that found no leader for 7 s. */
 export const DEADLINE_EXCEEDED = 'context deadline exceeded';
-/** rpctypes.ErrGRPCLearnerNotReady: the learner is not at 90 % of the leader's log. */
-export const LEARNER_NOT_READY =
-  'etcdserver: can only promote a learner member which is in sync with leader';
-/** rpctypes.ErrGRPCMemberNotLearner. */
-export const NOT_LEARNER = 'etcdserver: can only promote a learner member';
-/** rpctypes.ErrGRPCMemberExist and ErrGRPCMemberNotFound. */
-export const MEMBER_EXISTS = 'etcdserver: member ID already exist';
-export const MEMBER_NOT_FOUND = 'etcdserver: member not found';
+/** rafthttp.errMemberRemoved, in the log of whom it concerns. */
+export const REMOVED = 'the member has been permanently removed from the cluster';
+/** The member's process has ended under a request. */
+export const CONNECTION_LOST =
+  'rpc error: code = Unavailable desc = error reading from server: EOF';
 
 /** A refusal with its gRPC code (api/v3rpc/rpctypes/error.go). */
 export interface RpcError {
@@ -41,6 +38,7 @@ export type GrpcCode =
   | 'PermissionDenied'
   | 'Unauthenticated'
   | 'Unavailable'
+  | 'DeadlineExceeded'
   | 'Unknown';
 
 /** rpctypes.ErrGRPCNoSpace. */
@@ -49,9 +47,9 @@ export const NO_SPACE: RpcError = {
   message: 'etcdserver: mvcc: database space exceeded',
 };
 
-/** The key-value store refuses with a code as well (etcd api/v3rpc/rpctypes/error.go). */
-const rpc = (grpc: GrpcCode, message: string): RpcError => ({ grpc, message });
+export const rpc = (grpc: GrpcCode, message: string): RpcError => ({ grpc, message });
 
+export const DROPPED = rpc('Unknown', PROPOSAL_DROPPED);
 export const NOT_FOR_LEARNER = rpc('Unavailable', 'etcdserver: rpc not supported for learner');
 export const EMPTY_KEY = rpc('InvalidArgument', 'etcdserver: key is not provided');
 export const KEY_NOT_FOUND = rpc('InvalidArgument', 'etcdserver: key not found');
@@ -98,3 +96,37 @@ export const AUTH_NOT_ENABLED = rpc(
 );
 export const INVALID_TOKEN = rpc('Unauthenticated', 'etcdserver: invalid auth token');
 export const PERMISSION_DENIED = rpc('PermissionDenied', 'etcdserver: permission denied');
+export const INVALID_AUTH_MANAGEMENT = rpc(
+  'InvalidArgument',
+  'etcdserver: invalid auth management',
+);
+export const ROLE_NOT_GRANTED = rpc(
+  'FailedPrecondition',
+  'etcdserver: role is not granted to the user',
+);
+export const PERMISSION_NOT_GRANTED = rpc(
+  'FailedPrecondition',
+  'etcdserver: permission is not granted to the role',
+);
+
+export const UNHEALTHY = rpc('Unavailable', 'etcdserver: unhealthy cluster');
+/** The server maps it to the client's error, which has no code (v3rpc/util.go). */
+export const NOT_ENOUGH_STARTED = rpc(
+  'Unknown',
+  'etcdserver: re-configuration failed due to not enough started members',
+);
+export const PEER_URL_EXISTS = rpc('FailedPrecondition', 'etcdserver: Peer URLs already exists');
+export const MEMBER_NOT_FOUND = rpc('NotFound', 'etcdserver: member not found');
+export const TOO_MANY_LEARNERS = rpc(
+  'FailedPrecondition',
+  'etcdserver: too many learner members in cluster',
+);
+export const NOT_LEARNER = rpc(
+  'FailedPrecondition',
+  'etcdserver: can only promote a learner member',
+);
+export const LEARNER_NOT_READY = rpc(
+  'FailedPrecondition',
+  'etcdserver: can only promote a learner member which is in sync with leader',
+);
+export const BAD_TRANSFEREE = rpc('FailedPrecondition', 'etcdserver: bad leader transferee');

@@ -2,11 +2,12 @@ import { AppendList } from '../../../kernel/appendList';
 import type { Founded } from '../../contract';
 import type { ClusterSpec } from '../../spec';
 import { applyCommand } from '../kv/apply';
-import type { KvLimits, Store } from '../kv/types';
-import type { Configuration, Entry, RaftOptions } from '../raft/types';
+import type { KvLimits, Membership } from '../kv/types';
+import { memberId, releaseOf } from '../members';
+import type { Entry, RaftOptions } from '../raft/types';
 import type { Command, Disk, EtcdSpec, MemberConfig } from '../types';
-import { EMPTY_STORE } from './database';
-import { fromDisk } from './member';
+import { emptyDisk, fromDisk } from './lifecycle';
+import { identityIn, newMembership } from './membership';
 
 /** etcd server/etcdserver/raft.go: maxInflightMsgs. */
 const MAX_INFLIGHT = 512;
@@ -14,26 +15,30 @@ const MAX_INFLIGHT = 512;
 /** The members of a cluster before it starts, those who join later behind the others. */
 export function founding({ etcd }: ClusterSpec, seed: number, later: readonly string[]): Founded[] {
   const founded = [...etcd.members, ...etcd.learners];
-  const disk = pastDisk(etcd);
-  const blank = emptyDisk(foundingConfiguration(etcd));
-  const one = (name: string, held: Disk, starts: boolean) => ({
-    id: `etcd/${name}`,
-    state: fromDisk(memberConfig(etcd, name, seed), held, 0),
-    starts,
+  const names = [...new Set([...founded, ...later])];
+  const founders = newMembership(etcd.members, etcd.learners);
+  const past = pastDisk(etcd, founders);
+  return names.map((name) => {
+    const config = { ...memberConfig(etcd, name, seed, founders), peers: names };
+    const starts = founded.includes(name);
+    const disk = starts ? { ...past, identity: identityIn(founders, name) } : emptyDisk(founders);
+    return { id: memberId(name), state: fromDisk(config, disk, 0), starts };
   });
-  return [
-    ...founded.map((name) => one(name, disk, true)),
-    ...later.filter((name) => !founded.includes(name)).map((name) => one(name, blank, false)),
-  ];
 }
 
-/** A voting member of a cluster without a past, before it starts. */
+/** A voting member of a laboratory's cluster before it starts: Raft and a store, without the server's joining. */
 export function foundMember(spec: EtcdSpec, name: string, seed: number, peersUnder: string) {
-  const config = { ...memberConfig(spec, name, seed), peersUnder };
-  return fromDisk(config, emptyDisk(foundingConfiguration(spec)), 0);
+  const founders = newMembership(spec.members, spec.learners);
+  const config = { ...memberConfig(spec, name, seed, founders), peersUnder, joins: false };
+  return fromDisk(config, { ...emptyDisk(founders), identity: identityIn(founders, name) }, 0);
 }
 
-function memberConfig(spec: EtcdSpec, name: string, seed: number): MemberConfig {
+function memberConfig(
+  spec: EtcdSpec,
+  name: string,
+  seed: number,
+  founders: Membership,
+): MemberConfig {
   return {
     name,
     seed,
@@ -44,7 +49,12 @@ function memberConfig(spec: EtcdSpec, name: string, seed: number): MemberConfig 
     snapshotCatchUp: spec.snapshotCatchUp,
     initialElectionTickAdvance: spec.initialElectionTickAdvance,
     kv: limitsOf(spec),
-    retriesReads: spec.preset !== 'etcd-3.4',
+    release: releaseOf(spec),
+    joins: spec.preset !== 'paper',
+    isStrict: spec.strictReconfigCheck,
+    autoCompaction: spec.autoCompaction,
+    founders,
+    peers: [],
   };
 }
 
@@ -73,16 +83,17 @@ function raftOptions(spec: EtcdSpec, name: string, seed: number): RaftOptions {
 }
 
 /** The disk of a member of a cluster that has a past: `history` committed, `compacted` of it in a snapshot. */
-function pastDisk(spec: EtcdSpec): Disk {
-  const config = foundingConfiguration(spec);
+function pastDisk(spec: EtcdSpec, founders: Membership): Disk {
+  const { config, store: empty } = emptyDisk(founders).backend;
   const entries = past(spec);
   const compacted = Math.min(spec.compacted, entries.length);
-  let store: Store = EMPTY_STORE;
+  let store = empty;
   for (const entry of entries.slice(0, compacted))
     store = applyCommand(store, entry.data as Command, limitsOf(spec)).store;
   const term = entries[compacted - 1]?.term ?? 0;
   const last = entries.at(-1);
   return {
+    identity: null,
     hardState: { term: last?.term ?? 0, vote: null, commit: last?.index ?? 0 },
     log: {
       snapshot: { index: compacted, term, config, data: null },
@@ -110,33 +121,6 @@ function past(spec: EtcdSpec): Entry[] {
     }
   }
   return entries;
-}
-
-function foundingConfiguration(spec: EtcdSpec): Configuration {
-  return {
-    voters: spec.members,
-    outgoing: [],
-    learners: spec.learners,
-    learnersNext: [],
-    autoLeave: false,
-  };
-}
-
-/**
- * A member that joins later. etcd's log begins with an entry for each founding member, which it will apply
- * first; ours begins behind them, so it starts with their configuration, of which it is no part.
- */
-function emptyDisk(config: Configuration): Disk {
-  return {
-    hardState: { term: 0, vote: null, commit: 0 },
-    log: {
-      snapshot: { index: 0, term: 0, config, data: null },
-      entries: AppendList.of(),
-      stable: 0,
-    },
-    snapshot: { index: 0, term: 0, config, store: EMPTY_STORE },
-    backend: { index: 0, config, store: EMPTY_STORE },
-  };
 }
 
 /**

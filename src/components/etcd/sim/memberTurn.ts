@@ -16,6 +16,12 @@ export function openTurn(state: MemberState, event: Occurrence): MemberTurn {
     config: state.config,
     status: state.status,
     leaving: state.leaving,
+    joining: state.joining,
+    exit: state.exit,
+    clusterState: state.clusterState,
+    connected: state.connected,
+    restored: state.restored,
+    compactor: state.compactor,
     raft: draftOf(state.raft),
     disk: state.disk,
     sync: state.sync,
@@ -95,6 +101,16 @@ export function noteServer(
   turn.effects.push({ kind: 'note', reason, about: turn.member.config.name, data });
 }
 
+/** The entity behind a peer's name. */
+export function peerId({ member }: MemberTurn, name: string): string {
+  return `${member.config.peersUnder ?? 'etcd/'}${name}`;
+}
+
+/** Whether the membership that it has applied names this very member. One that catches up has yet to come that far. */
+export function isItself({ store, disk, config }: MemberState): boolean {
+  return disk.identity !== null && store.cluster.members[config.name]?.id === disk.identity.member;
+}
+
 export function send(
   turn: MemberTurn,
   to: string,
@@ -121,7 +137,7 @@ export function startClock(turn: MemberTurn): void {
 export function catchUp(turn: MemberTurn): void {
   const { member } = turn;
   const passed = ticksAt(member, turn.now) - member.ticks;
-  if (passed <= 0) return;
+  if (passed <= 0 || member.sync?.isStalling) return;
   const idle = Math.min(passed, ticksToDeadline(member.raft) - 1);
   if (idle <= 0) return;
   elapse(member.raft, idle);
@@ -137,7 +153,7 @@ export function tick(turn: MemberTurn): void {
   raftInput(turn, { type: 'tick' });
 }
 
-/** A paused process sees no ticks, and Go's ticker does not make up for them. */
+/** A process that is paused, or waits for its disk, sees no ticks, and Go's ticker does not make up for them. */
 export function sleepThrough(turn: MemberTurn): void {
   turn.member.ticks = ticksAt(turn.member, turn.now);
 }
@@ -146,7 +162,14 @@ export function sleepThrough(turn: MemberTurn): void {
 export function armTick(turn: MemberTurn): void {
   const { member } = turn;
   const away = ticksToDeadline(member.raft);
-  if (member.status !== 'running' || !Number.isFinite(away)) {
+  // A newcomer whose name was another one's must not campaign in that one's place.
+  const isNobody = member.joining !== null && !isItself(member);
+  if (
+    member.status !== 'running' ||
+    !Number.isFinite(away) ||
+    isNobody ||
+    member.sync?.isStalling
+  ) {
     if (member.tickDueAt >= 0) turn.effects.push({ kind: 'cancel', key: 'tick' });
     member.tickDueAt = -1;
     return;

@@ -11,7 +11,8 @@ import type { Entry, Message, Ready, Snapshot } from '../raft/types';
 import type { Disk, MemberBody, MemberTurn } from '../types';
 import { answer } from './answers';
 import { asCommand } from './database';
-import { noteServer, raftInput, send } from './memberTurn';
+import { applyChange, stamped } from './membership';
+import { noteServer, peerId, raftInput, send, sleepThrough } from './memberTurn';
 import { answerReadable, takeReadStates, applied as tellApplied } from './requests';
 
 /**
@@ -39,7 +40,8 @@ function hasWork({ raft, defrag }: MemberTurn['member']): boolean {
 export function finishSync(turn: MemberTurn): void {
   const { member } = turn;
   assert(member.sync !== null, 'a sync is under way when the disk reports one done');
-  const { disk, messages } = member.sync;
+  const { disk, messages, isStalling } = member.sync;
+  if (isStalling) sleepThrough(turn);
   member.sync = null;
   // A snapshot that was taken while this sync ran is on the disk already.
   member.disk = {
@@ -81,7 +83,8 @@ function beginSync(turn: MemberTurn, ready: Ready): void {
   }
   member.syncs += 1;
   const doneAt = turn.now + duration;
-  member.sync = { doneAt, disk: written(turn, ready), messages: held };
+  const isStalling = member.config.joins && duration > member.config.tick;
+  member.sync = { doneAt, isStalling, disk: written(turn, ready), messages: held };
   const causes = broughtBy(turn, ready.entries);
   turn.effects.push({
     kind: 'timer',
@@ -97,6 +100,7 @@ function written(turn: MemberTurn, ready: Ready): Disk {
   const { raft, store, disk } = turn.member;
   const { snapshot } = ready;
   return {
+    identity: disk.identity,
     hardState: ready.hardState,
     log: raft.log,
     snapshot:
@@ -116,8 +120,8 @@ function sendAll(turn: MemberTurn, messages: readonly Message[]): void {
     else
       send(
         turn,
-        `${member.config.peersUnder ?? 'etcd/'}${message.to}`,
-        message.type === 'Snap' ? withStore(turn, message) : message,
+        peerId(turn, message.to),
+        stamped(member, message.type === 'Snap' ? withStore(turn, message) : message),
         [...delayedBy(turn, message), ...broughtBy(turn, message.entries ?? [])],
       );
   }
@@ -149,9 +153,6 @@ function withStore(turn: MemberTurn, message: Message): Message {
   return { ...message, snapshot: { ...message.snapshot, data: turn.member.store } };
 }
 
-/** etcd stops a removed member one second after it has applied its removal (etcdserver stopWithDelay). */
-const REMOVAL_DELAY = 1_000_000;
-
 /** Applies what is committed, in order, and answers those who waited for it here. */
 function applyCommitted(turn: MemberTurn): void {
   const { member } = turn;
@@ -160,8 +161,11 @@ function applyCommitted(turn: MemberTurn): void {
   const last = entries.at(-1);
   if (last === undefined) return;
   const { length } = turn.effects;
+  const rejected: number[] = [];
   for (const entry of entries) {
-    const command = entry.change === undefined ? asCommand(entry.data) : null;
+    if (entry.change !== undefined && !applyChange(turn, entry.change, entry.index))
+      rejected.push(entry.index);
+    const command = asCommand(entry.data);
     if (command === null) continue;
     const { store: before } = member;
     const applied = applyCommand(before, command, member.config.kv);
@@ -179,19 +183,7 @@ function applyCommitted(turn: MemberTurn): void {
   tell(turn);
   for (const event of member.committedBy) addCause(turn.effects, length, event);
   member.committedBy = [];
-  raftInput(turn, { type: 'applied', to: last.index });
-  if (
-    entries.some((entry) =>
-      entry.change?.changes.some((c) => c.type === 'remove' && c.id === member.config.name),
-    )
-  ) {
-    turn.effects.push({
-      kind: 'timer',
-      key: 'removed',
-      after: REMOVAL_DELAY,
-      body: { type: 'REMOVED' },
-    });
-  }
+  raftInput(turn, { type: 'applied', to: last.index, rejected });
   answerReadable(turn);
   snapshotWhenDue(turn);
 }

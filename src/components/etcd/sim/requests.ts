@@ -4,16 +4,24 @@ import { permissionError } from '../kv/auth';
 import { defragmented, hasRoom } from '../kv/bytes';
 import { askLeader, Ledger, leaseOf } from '../kv/leases';
 import { requestError } from '../kv/requestError';
-import type { Applied, KvRequest, LocalRequest, LocalResponse, Store } from '../kv/types';
+import type {
+  Applied,
+  KvRequest,
+  KvResponse,
+  LocalRequest,
+  LocalResponse,
+  Store,
+} from '../kv/types';
 import { isLocal, sizeOfRequest } from '../kv/types';
 import { closeWatch, openWatch, refuseWatch, tellProgress } from '../kv/watch';
-import { hex } from '../kv/words';
+import { hex, wordsOfAlarm } from '../kv/words';
+import { isMemberId } from '../members';
 import { changesFrom } from '../mvcc/compact';
 import { range, revisionError } from '../mvcc/keys';
 import { txn, Writing } from '../mvcc/txn';
 import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../mvcc/types';
 import type { PendingReady } from '../raft/types';
-import type { Command, MemberTurn, Operation, RequestBody, Waiting } from '../types';
+import type { Command, MemberState, MemberTurn, Operation, RequestBody, Waiting } from '../types';
 import type { Answer } from './answers';
 import {
   answer,
@@ -27,29 +35,40 @@ import {
 } from './answers';
 import { read } from './database';
 import type { RpcError } from './errors';
-import { NO_LEADER, NO_SPACE, NOT_FOR_LEARNER, NOT_LEADER, PROPOSAL_DROPPED } from './errors';
+import { DROPPED, NO_LEADER, NO_SPACE, NOT_FOR_LEARNER, NOT_LEADER, rpc } from './errors';
+import {
+  askToReconfigure,
+  isReconfiguring,
+  membersAnswer,
+  moveLeader,
+  proposeChange,
+} from './membership';
 import { noteServer, raftInput } from './memberTurn';
 
 /** What a member's server does with requests: from their arrival to what is answered. */
 
 type KvOperation = Extract<Operation, { op: 'kv' }>;
-interface Asked {
-  readonly id: string;
-  readonly client: string;
-}
+type Asked = Omit<RequestBody, 'type' | 'operation'>;
 
 /** A client's request arrives. */
 export function receive(turn: MemberTurn, request: RequestBody): void {
-  const { defrag } = turn.member;
+  const { defrag, joining } = turn.member;
+  const { operation, deadline = turn.now } = request;
+  // It was held for longer than its client has waited.
+  if (deadline < turn.now) return;
+  if (joining !== null) {
+    // Whoever watches goes on at another member; the founders have none.
+    if (joining.stage === 'founding' || !refuseWatch(turn, request))
+      turn.member.joining = { ...joining, held: [...joining.held, request] };
+    return;
+  }
   if (defrag !== null) {
     turn.member.defrag = { ...defrag, held: [...defrag.held, request] };
     return;
   }
-  const { operation } = request;
   const { raft, config } = turn.member;
   if (raft.config.learners.includes(config.name) && !isForLearner(operation)) {
-    if (operation.op === 'kv' && operation.kv.op === 'watch') refuseWatch(turn, request);
-    else respond(turn, request, refusalOf(NOT_FOR_LEARNER));
+    if (!refuseWatch(turn, request)) respond(turn, request, refusalOf(NOT_FOR_LEARNER));
     return;
   }
   if (operation.op === 'kv') {
@@ -69,7 +88,7 @@ function isForLearner(operation: Operation): boolean {
   if (operation.op !== 'kv')
     return operation.op === 'get' && operation.consistency !== 'linearizable';
   const { kv } = operation;
-  return kv.op === 'status' || (kv.op === 'range' && kv.serializable);
+  return kv.op === 'status' || kv.op === 'connect' || (kv.op === 'range' && kv.serializable);
 }
 
 /** Serializable: the local store as it is. Leader-local: the same, but only while this member believes that it leads. */
@@ -83,7 +102,7 @@ function answerLocally(
     turn,
     request,
     refuses
-      ? { ok: false, value: null, error: NOT_LEADER }
+      ? refusalOf(rpc('FailedPrecondition', NOT_LEADER))
       : { ok: true, value: read(turn.member.store, operation.key), error: '' },
   );
 }
@@ -116,14 +135,17 @@ function propose(turn: MemberTurn, waiting: Waiting): void {
   const { member } = turn;
   const { operation } = waiting;
   if (operation.op === 'get' || waiting.stage !== 'blocked' || member.raft.lead === null) return;
+  // A client that has gone takes with it what was not proposed yet.
+  if ((waiting.deadline ?? turn.now) < turn.now) return;
   if (operation.op === 'kv' && isLocal(operation.kv)) {
-    askLeader(turn, waiting);
+    if (isReconfiguring(operation.kv)) proposeChange(turn, waiting, operation.kv);
+    else askLeader(turn, waiting);
     return;
   }
   const [data, size] = proposalOf(operation, member.config.name, waiting.id);
   const refusal = raftInput(turn, { type: 'propose', data, size });
   if (refusal === null) replace(turn, { ...waiting, stage: 'proposed' });
-  else answer(turn, waiting.id, { ok: false, value: null, error: PROPOSAL_DROPPED });
+  else answer(turn, waiting.id, refusalOf(DROPPED));
 }
 
 function proposalOf(
@@ -173,11 +195,19 @@ function raiseAlarm(turn: MemberTurn, request: Asked & { readonly operation: Ope
   };
   const waiting = wait(turn, request, 'blocked');
   if (raftInput(turn, { type: 'propose', data, size: 16 }) !== null)
-    answer(turn, waiting.id, { ok: false, value: null, error: PROPOSAL_DROPPED });
+    answer(turn, waiting.id, refusalOf(DROPPED));
+}
+
+/** Names the entry in which this very process says that it is there. */
+export function publicationOf({ config, starts }: MemberState): string {
+  return `${config.name} start ${starts}`;
 }
 
 /** An entry of the log was applied: the trace hears what it did, and whoever waits for it here hears the answer. */
 export function applied(turn: MemberTurn, command: Command, before: Store, outcome: Applied): void {
+  const { member } = turn;
+  if (member.joining !== null && command.request === publicationOf(member))
+    member.joining = { ...member.joining, stage: 'joined' };
   noteApplied(turn, command, before, outcome);
   answerApplied(turn, command, outcome);
 }
@@ -194,6 +224,14 @@ function answerApplied(turn: MemberTurn, command: Command, applied: Applied): vo
   else answer(turn, request, answerWith(response));
 }
 
+const FOR_ROOT: readonly LocalRequest['op'][] = [
+  'defrag',
+  'snapshot',
+  'memberAdd',
+  'memberRemove',
+  'memberPromote',
+];
+
 function serveLocally(
   turn: MemberTurn,
   asked: Asked,
@@ -201,8 +239,34 @@ function serveLocally(
   request: LocalRequest,
 ): void {
   const { store } = turn.member;
-  const say = (response: LocalResponse) => respond(turn, asked, answerWith(response));
+  const say = (response: LocalResponse | KvResponse | RpcError) =>
+    respond(turn, asked, answerWith(response));
+  // What another member passes on, that one has judged.
+  const isJudged = FOR_ROOT.includes(request.op) && !isMemberId(asked.client);
+  const refusal = isJudged ? permissionError(store, request, operation.token ?? null) : null;
+  if (refusal !== null) {
+    say(refusal);
+    return;
+  }
+  if (isRead(operation)) {
+    beginRead(turn, wait(turn, { ...asked, operation }, 'reading'));
+    return;
+  }
   switch (request.op) {
+    case 'connect':
+      say({ op: 'done', rev: store.revision });
+      return;
+    case 'snapshot':
+      say({ op: 'snapshot', rev: store.revision, store });
+      return;
+    case 'memberAdd':
+    case 'memberRemove':
+    case 'memberPromote':
+      askToReconfigure(turn, { ...asked, operation }, request);
+      return;
+    case 'moveLeader':
+      moveLeader(turn, { ...asked, operation }, request.member);
+      return;
     case 'leases':
       say({
         op: 'leases',
@@ -210,21 +274,15 @@ function serveLocally(
         ids: [...store.leases.values()].map(({ id }) => id),
       });
       return;
-    case 'alarms':
-      say({ op: 'alarms', rev: store.revision, alarms: store.alarms });
-      return;
     case 'status':
       say(statusOf(turn));
       return;
     case 'members':
-      say({ op: 'members', rev: store.revision, members: membersOf(turn) });
+      respond(turn, asked, membersAnswer(store));
       return;
-    case 'defrag': {
-      const refusal = permissionError(store, request, operation.token ?? null);
-      if (refusal === null) beginDefrag(turn, asked);
-      else respond(turn, asked, refusalOf(refusal));
+    case 'defrag':
+      beginDefrag(turn, asked);
       return;
-    }
     case 'watch':
       openWatch(turn, asked, request);
       return;
@@ -246,27 +304,15 @@ function statusOf({ member }: MemberTurn): LocalResponse {
   return {
     op: 'status',
     rev: store.revision,
-    member: config.name,
     dbSize: store.bytes.allocated,
     dbSizeInUse: store.bytes.used,
-    leader: raft.lead,
+    leader: store.cluster.members[raft.lead ?? '']?.id ?? null,
     isLearner: raft.config.learners.includes(config.name),
     raftTerm: raft.term,
     raftIndex: raft.commit,
     raftAppliedIndex: raft.applied,
-    errors: [
-      ...(raft.lead === null ? [NO_LEADER] : []),
-      ...store.alarms.map(({ type, member: name }) => `memberID:${name} alarm:${type} `),
-    ],
+    errors: [...(raft.lead === null ? [NO_LEADER] : []), ...store.alarms.map(wordsOfAlarm)],
   };
-}
-
-function membersOf({ member }: MemberTurn) {
-  const { voters, learners } = member.raft.config;
-  return [
-    ...voters.map((name) => ({ name, isLearner: false })),
-    ...learners.map((name) => ({ name, isLearner: true })),
-  ];
 }
 
 /** A read-only transaction is serializable when all of its ranges are (etcdserver v3_server.go, isTxnSerializable). */
@@ -362,7 +408,12 @@ export function answerReadable(turn: MemberTurn): void {
 /** Reads from the store as it stands here. */
 function readNow(turn: MemberTurn, operation: Operation): Answer {
   const { store } = turn.member;
-  if (operation.op === 'kv') return answerWith(answerRead(store, operation));
+  if (operation.op === 'kv') {
+    const { op } = operation.kv;
+    if (op === 'members') return membersAnswer(store);
+    if (op === 'alarms') return answerWith({ op, rev: store.revision, alarms: store.alarms });
+    return answerWith(answerRead(store, operation));
+  }
   const value = operation.op === 'get' ? read(store, operation.key) : null;
   return { ok: true, value, error: '' };
 }

@@ -133,6 +133,8 @@ function etcdSpec({ spec, nodes, fsync }: NodeSetup<'raft'>): EtcdSpec {
     snapshotCount: NEVER,
     snapshotCatchUp: NEVER,
     quota: QUOTA_DEFAULT,
+    strictReconfigCheck: false,
+    autoCompaction: null,
     history: [],
     compacted: 0,
   };

@@ -12,7 +12,8 @@ import type {
   Routed,
   WakeBody,
 } from '../../../kernel/types';
-import type { UnreachableBody } from '../types';
+import { isMemberId } from '../../etcd/members';
+import type { ReachableBody, UnreachableBody } from '../types';
 import { type Connection, connectionChart, connectionKey, OPEN, type Way } from './connection';
 import { typicalLatency } from './latency';
 import { double, isAcknowledged, transmit } from './segment';
@@ -286,12 +287,16 @@ function repeat(turn: Turn, side: 0 | 1, way: Way): void {
 
 /** The connection breaks: what was on it is gone, and both ends learn it. */
 function giveUp(turn: Turn): void {
-  const { ends, now, because: causes } = turn;
   tell(turn, 'SILENCE');
   turn.ways.fill(null);
   turn.dial = nextDial(turn);
+  tellEnds(turn, 'UNREACHABLE');
+}
+
+function tellEnds(turn: Turn, type: (ReachableBody | UnreachableBody)['type']): void {
+  const { ends, now, because: causes } = turn;
   for (const [to, peer] of [ends, [ends[1], ends[0]] as const]) {
-    const body: UnreachableBody = { type: 'UNREACHABLE', peer };
+    const body = { type, peer };
     turn.postings.push({ now, from: peer, to, body, causes, delivery: { fate: 'told' } });
   }
 }
@@ -308,6 +313,7 @@ function dial(turn: Turn): void {
   const waiting = turn.ways.flatMap((way) => way?.waiting ?? []);
   turn.ways.fill(null);
   tell(turn, 'CONNECTED');
+  if (turn.ends.every(isMemberId)) tellEnds(turn, 'REACHABLE');
   for (const message of waiting) send(turn, message);
 }
 

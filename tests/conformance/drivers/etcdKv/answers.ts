@@ -19,6 +19,7 @@ const HTTP: Readonly<Record<GrpcCode, number>> = {
   PermissionDenied: 403,
   Unauthenticated: 401,
   Unavailable: 503,
+  DeadlineExceeded: 504,
   Unknown: 500,
 };
 

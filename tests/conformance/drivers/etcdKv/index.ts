@@ -1,5 +1,5 @@
 import type { ResponseBody } from '../../../../src/components/etcd/types';
-import { canonicalJson } from '../../../../src/kernel/json';
+import { asSent, differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
 import { answerOf, errorOf, watchAnswer } from './answers';
 import { Cluster } from './cluster';
@@ -99,9 +99,7 @@ function unlike(message: string, expected: Answer, actual: Answer): CaseFailure 
   }
   if (!('rev' in exact)) delete seen.rev;
   const pruned = 'kvs' in exact ? { ...seen, kvs: alike(exact.kvs, seen.kvs) } : seen;
-  return canonicalJson(exact) === canonicalJson(pruned)
-    ? null
-    : { message, expected, actual: pruned };
+  return differ(message, asSent(exact), asSent(pruned));
 }
 
 /** Keys with the fields that are expected of them; a lease always counts. */

@@ -2,7 +2,7 @@ import { lastIndex } from '../../../../src/components/etcd/raft/log';
 import { isPaused } from '../../../../src/components/etcd/raft/replicate';
 import type { MemberId, RaftState } from '../../../../src/components/etcd/raft/types';
 import { canonicalJson } from '../../../../src/kernel/json';
-import { differ } from '../differ';
+import { asSent, differ } from '../differ';
 import type { CaseFailure } from '../types';
 import { type Cluster, runningNode } from './cluster';
 import { formatEntry, formatMessage, type Plain } from './format';
@@ -26,7 +26,7 @@ function checkPart(cluster: Cluster, key: string, value: unknown): CaseFailure |
     return null;
   }
   if (key === 'messages') {
-    const bag = (messages: unknown[]) => messages.map(canonicalJson).sort();
+    const bag = (messages: unknown[]) => messages.map(asSent).map(canonicalJson).sort();
     return differ('messages', bag(value as unknown[]), bag(cluster.queue.map(formatMessage)));
   }
   if (key === 'reads') {

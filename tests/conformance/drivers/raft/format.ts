@@ -6,6 +6,7 @@ import type {
   MessageType,
   SingleChange,
 } from '../../../../src/components/etcd/raft/types';
+import { asSent } from '../differ';
 
 /** The vectors' spelling of entries, changes and messages, and back. Ids are numbers there, texts here. */
 
@@ -92,15 +93,7 @@ export function formatMessage(message: Message): Plain {
       voters: message.snapshot.config.voters.map(Number),
     },
   };
-  return Object.fromEntries(
-    Object.entries(all).filter(
-      ([, value]) =>
-        value !== undefined &&
-        value !== 0 &&
-        value !== false &&
-        !(Array.isArray(value) && value.length === 0),
-    ),
-  );
+  return asSent(all) as Plain;
 }
 
 const MESSAGE_FIELDS = new Set(
