@@ -90,6 +90,7 @@ export const PATH: readonly Chapter[] = [
       'minority-leader',
       'quorum-loss',
       '○stale-read',
+      '○slow-disk',
       '○figure-8',
       'disturbing-rejoin',
     ],

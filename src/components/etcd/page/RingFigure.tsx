@@ -12,6 +12,7 @@ import { ringLook } from './RaftPanel';
 import { texts as allTexts } from './raftTexts';
 import { lookWord } from './ringMembers';
 import { LARGE } from './stageClients';
+import { drawDisks } from './stageDisks';
 import { layoutStage } from './stageLayout';
 import { readWorld } from './world';
 
@@ -76,5 +77,6 @@ export const numbersOf: NumbersOf = ({ instant, lang }) => {
 
 function drawStage(svg: SVGSVGElement, marks: CopiesMarks): void {
   drawRing(svg, marks);
+  drawDisks(layer(select(svg), 'disks').call(attrs, { 'data-layer': 'disks' }), marks.stage.disks);
   drawFiles(layer(select(svg), 'files').call(attrs, { 'data-layer': 'file' }), marks.files);
 }

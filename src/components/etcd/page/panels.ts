@@ -31,6 +31,7 @@ export const ring = figure({
     'majority',
     'copies',
     'file',
+    'disks',
   ],
   asks: 'beside',
   load: () => import('./RingFigure'),

@@ -52,6 +52,7 @@ export interface RaftTexts {
     readonly of: (have: number, all: number) => string;
     readonly majority: string;
     readonly ok: string;
+    readonly disk: string;
     readonly after: (time: string) => string;
     /** What a client's error text says in plain words; null = it says so itself. */
     readonly means: (text: string) => string | null;
@@ -139,6 +140,7 @@ const en: RaftTexts = {
     enough: 'enough',
     of: (have, all) => `${ENGLISH[have] ?? have} of ${ENGLISH[all] ?? all}`,
     majority: 'a majority',
+    disk: 'disk',
     ok: 'ok',
     after: (time) => `after ${time}`,
     means: (text) => (NO_ANSWER.has(text) ? 'its words for: no answer in time' : null),
@@ -212,6 +214,7 @@ const ko: RaftTexts = {
     enough: '충분',
     of: (have, all) => `${KOREAN[all] ?? all} 중 ${KOREAN[have] ?? have}`,
     majority: '과반수',
+    disk: '디스크',
     ok: 'ok',
     after: (time) => `${time} 뒤`,
     means: (text) => (NO_ANSWER.has(text) ? '제때 답이 없었다는 뜻이에요' : null),

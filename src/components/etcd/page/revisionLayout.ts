@@ -134,7 +134,12 @@ export function layoutRevisions(input: RevisionInput): RevisionMarks {
       flights: flightsOf(input, { plan, x, rows, members }),
       crowds: [],
       clients: [],
-      stage: { boxes: rows.map((row, i) => boxOf(row, i, plan, input)), votes: null, counts: [] },
+      stage: {
+        boxes: rows.map((row, i) => boxOf(row, i, plan, input)),
+        votes: null,
+        disks: [],
+        counts: [],
+      },
     },
     store: {
       x: room.x,

@@ -15,6 +15,7 @@ import {
 import { type Ground, type RingMarks, straightCut } from './ringLayout';
 import { bodyOf, lookWord, type MemberMark, timerOf, type ValueMark } from './ringMembers';
 import { type BoxMark, LARGE, LOW, layoutBoxes } from './stageClients';
+import { type DiskMark, diskOf } from './stageDisks';
 import { type Carriage, type End, layoutCarried, layoutLanded } from './stageFlights';
 import { type RaftWorld, sideOf, votesAmong } from './world';
 
@@ -30,6 +31,7 @@ export interface StagedRing extends RingMarks {
 export interface StageMarks {
   readonly boxes: readonly BoxMark[];
   readonly votes: VotesMark | null;
+  readonly disks: readonly DiskMark[];
   /** Who is how many: `three of five`. */
   readonly counts: readonly CountMark[];
 }
@@ -131,6 +133,11 @@ export function layoutStage(input: StageInput): StagedRing {
     stage: {
       boxes,
       votes: show.has('votes') ? votesOf(world.election, plan, input) : null,
+      disks: show.has('disks')
+        ? world.members.map((member, i) =>
+            diskOf(member, circles[i] ?? { ...centre, r }, now, texts.stage.disk),
+          )
+        : [],
       counts,
     },
   };
@@ -158,8 +165,8 @@ function planOf({ size, room, world, show }: StageInput): Plan {
   // Beside the ring stand clients; votes begin there and may reach out of the room.
   const beside = !hasClients ? 56 : room.width < WIDE ? 120 : 98 + 112;
   const most = hasClients ? 208 : 240;
-  // On a low stage who talks to the lower members finds its side of a cut only under them.
-  const under = hasClients && n > 3 && room.height < LOW ? 36 : 0;
+  // On a low stage who talks to the lower members finds its side of a cut only under them. Disks stand there, too.
+  const under = show.has('disks') ? 56 : hasClients && n > 3 && room.height < LOW ? 36 : 0;
   const high = room.height * 0.8 - under;
   const sizeOf = (radius: number) => Math.min(hasClients ? 40 : 44, Math.max(34, radius * 0.19));
   const fits = (r: number) =>
