@@ -15,12 +15,7 @@ until: 30s
 rate: 0.5
 panels: [raft]
 cluster:
-  etcd:
-    members: 3
-    # The question before the question belongs to the lesson about the member that comes back.
-    preVote: false
-    # That a leader steps down by itself belongs to the lessons about a lost majority.
-    checkQuorum: false
+  etcd: { members: 3 }
   network:
     latency: { min: 10ms, max: 15ms }
     clientLatency: 2ms

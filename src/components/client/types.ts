@@ -1,6 +1,6 @@
 import type { Effect, EntityId, Micros, Occurrence } from '../../kernel/types';
+import type { Ask, Shell, Told } from '../etcd/ctl/dialogues';
 import type { AtEndpoint } from '../etcd/ctl/printAnswer';
-import type { Ask, Shell, Told } from '../etcd/ctl/programs';
 import type { CtlCall } from '../etcd/ctl/types';
 import type { LocalRequest, Store, WatchResponseBody } from '../etcd/kv/types';
 import type { WatchEvent } from '../etcd/mvcc/compact';

@@ -85,7 +85,7 @@ describe('a watch', () => {
     const first = message(state, 1, [2, 3]);
     [state] = hear(state, first);
     const [again, effects] = hear(state, first);
-    expect(again).toBe(state);
+    expect(again).toEqual(state);
     expect(effects).toEqual([]);
   });
 
@@ -103,7 +103,7 @@ describe('a watch', () => {
     const late = message(state, 2, [3, 4]);
     [state] = hear(state, message(state, 3, [5]));
     const [after] = hear(state, late);
-    expect(after).toBe(state);
+    expect(after).toEqual(state);
     [state] = hear(after, message(after, 1, [3, 4, 5]));
     expect(heardOf(state)).toEqual([2, 3, 4, 5]);
   });

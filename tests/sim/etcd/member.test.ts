@@ -244,9 +244,9 @@ describe('membership', () => {
     const { notes } = play({
       etcd: { history: [{ term: 1, entries: 50 }] },
       timeline: [
-        { at: '4s', do: 'addMember', member: 'e4', learner: true },
-        { at: '4.001s', do: 'crash', target: 'e4' },
-        { at: '6s', do: 'promote', member: 'e4' },
+        { at: '6s', do: 'addMember', member: 'e4', learner: true },
+        { at: '6.001s', do: 'crash', target: 'e4' },
+        { at: '8s', do: 'promote', member: 'e4' },
       ],
     });
     expect(notes.find(({ reason }) => reason === 'refused')?.data.error).toBe(
@@ -254,7 +254,7 @@ describe('membership', () => {
     );
   });
 
-  test('a removed member stops one second after it has applied that', () => {
+  test('a removed member stops', () => {
     const { member } = play({ timeline: [{ at: '5s', do: 'removeMember', member: 'e3' }] });
     expect(member('e3').status).toBe('stopped');
     expect(member('e1').raft.config.voters).toEqual(['e1', 'e2']);

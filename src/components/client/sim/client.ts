@@ -12,7 +12,8 @@ import {
   refuseCommand,
   runCommand,
   wakeCommand,
-} from './commands';
+} from './etcdctl';
+import { endRunning, hearKeepAlive, hearWatch, openWatch, pingWatch, renew } from './running';
 import {
   BACKOFF,
   begun,
@@ -24,8 +25,7 @@ import {
   outcomeOfError,
   sendRequest,
   wake,
-} from './operations';
-import { endRunning, hearKeepAlive, hearWatch, openWatch, pingWatch, renew } from './running';
+} from './waiting';
 
 /**
  * A client in the manner of etcdctl: it sends to one member and waits; after its own timeout it gives up, and what

@@ -3,7 +3,7 @@ import { memberId, memberName } from '../../etcd/members';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { ResponseBody } from '../../etcd/types';
 import type { ClientTurn, ClientWatch, KeepAlive } from '../types';
-import { cancel, nextNumber, sendLocal, wake } from './operations';
+import { cancel, nextNumber, sendLocal, wake } from './waiting';
 
 /** What goes on at a client beside requests that are answered once: watches, and leases that it keeps alive. */
 

@@ -10,7 +10,7 @@ export interface CtlUser {
   readonly digest: string;
 }
 
-/** What a command does; `programs.ts` says how. */
+/** What a command does; `dialogues.ts` says how. */
 export type CtlDeed =
   | { readonly does: 'request'; readonly kv: KvRequest | LocalRequest; readonly valueOnly?: true }
   /** Renews a lease again and again, each third of its time (clientv3 lease.go). */

@@ -1,4 +1,3 @@
-import { parseCtl } from '../../etcd/ctl/parseCtl';
 import {
   type Ask,
   type Ending,
@@ -7,12 +6,14 @@ import {
   nextOf,
   type Step,
   type Told,
-} from '../../etcd/ctl/programs';
+} from '../../etcd/ctl/dialogues';
+import { parseCtl } from '../../etcd/ctl/parseCtl';
 import { hostOf, isProblem } from '../../etcd/ctl/types';
 import { memberId } from '../../etcd/members';
 import { DEADLINE_EXCEEDED, NOT_FOR_LEARNER } from '../../etcd/sim/errors';
 import type { Operation, ResponseBody, RestoreBody } from '../../etcd/types';
 import type { ClientBody, ClientTurn, Command, Question, Settled } from '../types';
+import { endOwn, keepAlive, openWatch } from './running';
 import {
   BACKOFF,
   begun,
@@ -25,10 +26,9 @@ import {
   sendLocal,
   sendRequest,
   wake,
-} from './operations';
-import { endOwn, keepAlive, openWatch } from './running';
+} from './waiting';
 
-/** Processes of etcdctl: their connections, retries and timeouts (clientv3). What each one asks is `ctl/programs.ts`. */
+/** Processes of etcdctl: their connections, retries and timeouts (clientv3). What each one asks is `ctl/dialogues.ts`. */
 
 /** gRPC waits a second before it dials the same address again (backoff, BaseDelay). */
 const REDIAL = 1_000_000;

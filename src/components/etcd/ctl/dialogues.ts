@@ -7,13 +7,13 @@ import { AUTH_NOT_ENABLED, PERMISSION_DENIED, ROOT_ROLE_MISSING } from '../sim/e
 import type { Release, ResponseBody, RestoreBody } from '../types';
 import {
   type AtEndpoint,
-  clientUrl,
   type Printing,
   printAnswer,
   printFile,
   printHealth,
   printStatus,
 } from './printAnswer';
+import { clientUrl } from './printData';
 import { type CtlCall, hostOf } from './types';
 
 /**
