@@ -416,4 +416,4 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
  * Number of the engine: raised whenever the same scenario, seed and actions give another trace than before.
  * Links carry it, so that a reader can tell a changed engine from a changed link.
  */
-export const ENGINE = '7';
+export const ENGINE = '8';

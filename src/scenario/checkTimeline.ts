@@ -13,15 +13,12 @@ import type { Scenario, TimelineEntry } from './types';
 
 /** The timeline: its times lie in the run, and it names only members and clients that are there. */
 
-const REMOVING: readonly Action['do'][] = ['removeMember', 'etcdctl', 'startMember'];
-
 export function checkTimeline(scenario: Scenario): Finding[] {
   const { timeline, until, cluster } = scenario;
   const founding = [...cluster.etcd.members, ...cluster.etcd.learners];
   const names = new Set<string>();
   return timeline.flatMap((entry, i) => {
     const path = ['timeline', i];
-    const added = addedMembers(timeline.slice(0, i).map(({ action }) => action));
     const found = checkAction(entry.action, knownIn(cluster, perhapsBefore(timeline, i)), path);
     if (entry.at !== null && entry.plus > 0)
       found.push(finding([...path, 'plus'], 'plus goes with when', 'write the sum as at'));
@@ -44,13 +41,13 @@ export function checkTimeline(scenario: Scenario): Finding[] {
         );
       names.add(entry.name);
     }
-    // A member that was removed may come back under its name, and one that was refused be asked for again.
-    const mayBeGone = (name: string) =>
-      added.includes(name) || perhapsBefore(timeline, i).some((one) => REMOVING.includes(one.do));
+    // A name is free again for a machine whose data is gone.
+    const isWiped = (name: string) =>
+      perhapsBefore(timeline, i).some((one) => one.do === 'wipe' && one.target === name);
     if (
       entry.action.do === 'addMember' &&
       founding.includes(entry.action.member) &&
-      !mayBeGone(entry.action.member)
+      !isWiped(entry.action.member)
     ) {
       found.push(
         finding(

@@ -117,6 +117,8 @@ function learn(known: Known, action: Action): void {
 /** Members may refuse to change who they are, and a command line says it in its own way. */
 function learnMembership({ conditions }: Known, action: Action): void {
   if (action.do === 'removeMember') conditions.delete(action.member);
+  // A process on an empty or a foreign directory may end by itself, and make others end.
+  if (action.do === 'wipe' || action.do === 'startMember') conditions.clear();
   if (action.do === 'etcdctl' && /\bmember\b/.test(action.command)) conditions.clear();
 }
 

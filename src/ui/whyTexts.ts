@@ -93,6 +93,30 @@ const en: WhyTexts = {
     awaits: (v) =>
       `${v.who} holds it and has not heard from leader ${v.lead} that it is committed.`,
     stopped: (v) => `${v.who} is stopped.`,
+    empty: (v) =>
+      `The data directory of ${v.who} is empty. It can join only as a member that has just been added.`,
+    exitRemoved: (v) =>
+      `${v.who} has ended: its id was removed from the cluster. To come back it needs an empty directory, member add, and a start with --initial-cluster-state=existing.`,
+    exitForgetful: (v) =>
+      `${v.who} has ended: the others count on what it has lost. Remove it, add it again, and start it with an empty directory and --initial-cluster-state=existing.`,
+    exitStranger: (v) =>
+      `${v.who} has ended: the cluster has no place for it. First comes member add.`,
+    stalled: (v) =>
+      `${v.who} waits for its disk. Until that has written, it sends nothing and its timers stand still.`,
+    exitOther: (v) => `${v.who} has ended by itself.`,
+    joining: (v) =>
+      `${v.who} serves no client yet: first a majority must commit that it is there, and it must apply that.`,
+    joined: (v) =>
+      `${v.who} has applied its own announcement, so it has caught up. It lets clients in.`,
+    restored: (v) =>
+      `${v.who} gets a data directory made of the snapshot at revision ${v.revision}. Nothing later is in it.`,
+    forced: (v) =>
+      `${v.who} removes all others without asking them. Entries that it drops as not committed: ${v.count}.`,
+    refusedUnhealthy: (v) =>
+      `${v.who} refuses: too few members have been connected for 5 s, so the change could cost the majority. A dead member is removed first.`,
+    refusedOther: (v) => `${v.who} does not go through with it.`,
+    autoCompaction: (v) =>
+      `${v.who} leads, and proposes by itself to compact at revision ${v.revision}.`,
     paused: (v) => `${v.who} is paused: what arrives waits.`,
     leads: (v) => `${v.who} leads term ${v.term}.`,
     noLeader: (v) => `Nobody leads. ${v.needed} votes are needed.`,
@@ -262,6 +286,29 @@ const ko: WhyTexts = {
     awaits: (v) =>
       `${p(v.who, '은/는')} 가지고 있지만, 커밋되었다는 소식을 리더 ${v.lead}에게서 아직 듣지 못했어요.`,
     stopped: (v) => `${p(v.who, '은/는')} 멈춰 있어요.`,
+    empty: (v) =>
+      `${v.who}의 데이터 디렉터리가 비어 있어요. 새로 추가된 멤버로만 합류할 수 있어요.`,
+    exitRemoved: (v) =>
+      `${v.who}의 ID가 클러스터에서 제거되어 종료했어요. 돌아오려면 디렉터리를 비우고 member add를 한 뒤 --initial-cluster-state=existing으로 시작해야 해요.`,
+    exitForgetful: (v) =>
+      `${p(v.who, '이/가')} 잃어버린 기록을 다른 멤버들은 믿고 있어서 종료했어요. 제거하고 다시 추가한 뒤, 빈 디렉터리에서 --initial-cluster-state=existing으로 시작하세요.`,
+    exitStranger: (v) => `클러스터에 ${v.who}의 자리가 없어서 종료했어요. member add가 먼저예요.`,
+    stalled: (v) =>
+      `${p(v.who, '이/가')} 디스크를 기다려요. 다 쓸 때까지 아무것도 보내지 못하고 타이머도 멈춰요.`,
+    exitOther: (v) => `${p(v.who, '이/가')} 스스로 종료했어요.`,
+    joining: (v) =>
+      `${p(v.who, '은/는')} 아직 클라이언트를 받지 않아요. 자기가 왔다는 항목을 과반수가 커밋하고, 그것을 적용해야 해요.`,
+    joined: (v) =>
+      `${p(v.who, '이/가')} 자기가 왔다는 항목까지 적용해 따라잡았어요. 이제 클라이언트를 받아요.`,
+    restored: (v) =>
+      `리비전 ${v.revision}의 스냅숏으로 ${v.who}의 데이터 디렉터리를 만들어요. 그 뒤의 쓰기는 들어 있지 않아요.`,
+    forced: (v) =>
+      `${p(v.who, '이/가')} 묻지 않고 다른 멤버를 모두 제거해요. 커밋되지 않은 항목 ${v.count}개는 버려요.`,
+    refusedUnhealthy: (v) =>
+      `${p(v.who, '이/가')} 거절해요. 5초 이상 연결된 멤버가 모자라서 과반수를 잃을 수 있어요. 죽은 멤버부터 제거하세요.`,
+    refusedOther: (v) => `${p(v.who, '은/는')} 그대로 진행하지 못해요.`,
+    autoCompaction: (v) =>
+      `리더 ${p(v.who, '이/가')} 리비전 ${v.revision}에서 컴팩션하자고 스스로 제안해요.`,
     paused: (v) => `${p(v.who, '은/는')} 일시 정지 중이고, 도착한 것은 기다려요.`,
     leads: (v) => `${p(v.who, '이/가')} 임기 ${v.term}의 리더예요.`,
     noLeader: (v) => `리더가 없어요. ${v.needed}표가 필요해요.`,

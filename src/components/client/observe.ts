@@ -27,7 +27,11 @@ function describe(event: SimEvent): Described {
 /** What the client made of it matters more than what it was; the first of these wins. */
 const TELLING = Object.entries<(note: Note, event: SimEvent) => Described>({
   answer: ({ data }) =>
-    say('client', data.outcome === 'ok' ? 'response' : 'error', `${data.label}: ${data.text}`),
+    say(
+      'client',
+      data.outcome === 'ok' ? 'response' : 'error',
+      `${data.label}: ${gist(String(data.text))}`,
+    ),
   watched: ({ about, data }, { body }) =>
     data.error === ''
       ? // A watch notes what the message said that it has just heard.
@@ -36,6 +40,16 @@ const TELLING = Object.entries<(note: Note, event: SimEvent) => Described>({
   rewatched: ({ about, data }) =>
     say('client', 'request', `${about} watches at ${data.member} from ${data.from} on`),
 });
+
+/** A table or a page of JSON is for the client's card. */
+function gist(text: string): string {
+  return text.length <= 120
+    ? text
+    : `${text
+        .replace(/^[-+\n]+/, '')
+        .split('\n')[0]
+        ?.slice(0, 100)} …`;
+}
 
 /** `PUT /a at 5`; several by their number and revisions. */
 function heard({ events }: WatchResponseBody): string {

@@ -5,12 +5,14 @@ import type { ClusterWorld, Moment, Past } from '../contract';
 import { type Explanation, explanation, type Reason as ReasonOf, short } from '../explanation';
 import { sidesOf } from '../network/sim/faults';
 import { lastNoted } from '../noted';
-import { memberId, memberIn, membersIn } from './members';
+import { foremost, memberId, memberIn, membersIn } from './members';
 import { majority, voterIds, whyNotCommitted } from './raft/commit';
+import { isMember, NO_MEMBERS } from './raft/configuration';
 import { hasEntry, termAt } from './raft/log';
 import { acknowledgedAt } from './raft/replicate';
 import { isPromotable } from './raft/roles';
 import type { Message } from './raft/types';
+import { REMOVED, UNHEALTHY } from './sim/errors';
 import { tickTime } from './sim/memberTurn';
 import type { MemberState } from './types';
 
@@ -36,6 +38,19 @@ type Sentence =
   | 'follows'
   | 'awaits'
   | 'stopped'
+  | 'empty'
+  | 'exitRemoved'
+  | 'exitForgetful'
+  | 'exitStranger'
+  | 'exitOther'
+  | 'stalled'
+  | 'joining'
+  | 'joined'
+  | 'restored'
+  | 'forced'
+  | 'refusedUnhealthy'
+  | 'refusedOther'
+  | 'autoCompaction'
   | 'paused'
   | 'leads'
   | 'noLeader';
@@ -126,7 +141,34 @@ function saying(
     note.reason === reason ? say(note.data, note.about, event, history) : null;
 }
 
+/** By the words of its log. */
+function explainExit(who: string, because: string): Why {
+  if (because === REMOVED) return explanation('exitRemoved', { who }, because);
+  if (/^tocommit|bootstrapped$/.test(because))
+    return explanation('exitForgetful', { who }, because);
+  return explanation(because.endsWith('unequal') ? 'exitStranger' : 'exitOther', { who }, because);
+}
+
 const SAYINGS: readonly Saying[] = [
+  saying('exited', ({ because }, who) => explainExit(who, text(because))),
+  saying('wiped', (_, who) => explanation('empty', { who })),
+  saying('restored', ({ revision }, who) =>
+    explanation('restored', { who, revision: Number(revision) }),
+  ),
+  saying('forced', ({ discarded }, who) =>
+    explanation('forced', { who, count: Number(discarded) }),
+  ),
+  saying('refused', ({ error }, who) =>
+    explanation(
+      error === UNHEALTHY.message ? 'refusedUnhealthy' : 'refusedOther',
+      { who },
+      text(error),
+    ),
+  ),
+  saying('joined', (_, who) => explanation('joined', { who })),
+  saying('autoCompaction', ({ revision }, who) =>
+    explanation('autoCompaction', { who, revision: Number(revision) }),
+  ),
   saying('role', ({ from, to, term, because }, who, event, history) =>
     explanation(
       'role',
@@ -137,6 +179,11 @@ const SAYINGS: readonly Saying[] = [
   ),
   saying('truncate', ({ from, to, because }, who) =>
     explanation('truncate', { who, from: Number(from), to: Number(to) }, text(because)),
+  ),
+  saying('answer', ({ member, text: said }) =>
+    said === UNHEALTHY.message
+      ? explanation('refusedUnhealthy', { who: short(text(member)) }, said)
+      : null,
   ),
   saying('answer', ({ client, label, text: said, outcome }) =>
     explanation(
@@ -228,8 +275,14 @@ function ballotsOf(history: Past, event: SimEvent): Reason[] {
     );
 }
 
-/** Streams and calls of the key-value store, which are no messages of Raft. */
-const STORE: ReadonlySet<string> = new Set(['Watch', 'LeaseForward', 'LeaseAnswer']);
+/** Streams and calls of the key-value store and the transport, which are no messages of Raft. */
+const STORE: ReadonlySet<string> = new Set([
+  'Watch',
+  'LeaseForward',
+  'LeaseAnswer',
+  'Dial',
+  'DialAnswer',
+]);
 
 /** What members and clients send by its name: Raft's messages as etcd's own log writes them. */
 export function nameOfMessage(body: Body): string {
@@ -361,8 +414,13 @@ function isRejection(body: Body): boolean {
 function explainMember(history: Past, world: ClusterWorld, name: string): Why | null {
   const member = memberIn(world, name);
   if (member === null) return null;
-  if (member.status === 'stopped') return explanation('stopped', { who: name });
+  if (member.exit !== '') return explainExit(name, member.exit);
+  if (member.status === 'stopped')
+    return explanation(member.disk.identity === null ? 'empty' : 'stopped', { who: name });
   if (member.status === 'paused') return explanation('paused', { who: name });
+  if (member.sync?.isStalling) return explanation('stalled', { who: name });
+  if (member.joining !== null && member.joining.stage !== 'founding')
+    return explanation('joining', { who: name });
   const event = lastRoleEvent(history, world.step, name);
   if (event !== null) return explainEvent(history, event);
   const { lead, term } = member.raft;
@@ -378,7 +436,9 @@ function lastRoleEvent(history: Past, step: number, name: string) {
 
 /** Who leads and by whose votes, or why nobody does: what each member is doing about it. */
 function explainLeader(history: Past, world: ClusterWorld): Why {
-  const members = membersIn(world).filter(isMember);
+  const members = membersIn(world).filter((one, _, all) =>
+    isMember((foremost(all) ?? one).raft.config, one.raft.id),
+  );
   const leader = members
     .filter(({ raft, status }) => raft.role === 'leader' && status === 'running')
     .sort((a, b) => b.raft.term - a.raft.term)
@@ -393,7 +453,7 @@ function explainLeader(history: Past, world: ClusterWorld): Why {
       event === null ? [] : ballotsOf(history, event),
     );
   }
-  const voters = members.flatMap(({ raft }) => voterIds(raft.config));
+  const voters = voterIds(foremost(members)?.raft.config ?? NO_MEMBERS);
   const needed = majority(new Set(voters).size);
   const sides = sidesOf(
     world.network,
@@ -423,10 +483,6 @@ function explainLeader(history: Past, world: ClusterWorld): Why {
     return { ...reason('waits'), at: due };
   });
   return explanation('noLeader', { needed }, '', reasons);
-}
-
-function isMember({ raft, starts }: MemberState): boolean {
-  return starts > 0 && [...raft.config.voters, ...raft.config.learners].includes(raft.id);
 }
 
 /** What the key-value store did in an event; null = it has no part in it. */

@@ -36,7 +36,10 @@ function bareSentence(member: MemberView): Text {
     case 'learner':
       return { en: `Learner in term ${term}`, ko: `임기 ${term}의 러너` };
     case 'stopped':
-      return { en: 'Stopped', ko: '멈춤' };
+      if (member.membership === 'none') return { en: 'Stopped, no member', ko: '멈춤, 멤버 아님' };
+      return member.isEmpty
+        ? { en: 'Stopped, without data', ko: '멈춤, 데이터 없음' }
+        : { en: 'Stopped', ko: '멈춤' };
     case 'paused':
       return { en: `Paused, term ${term}`, ko: `일시 정지, 임기 ${term}` };
   }

@@ -134,6 +134,8 @@ export interface Waiting {
   readonly client: EntityId;
   readonly operation: Operation;
   readonly since: Micros;
+  /** In which it has come. */
+  readonly event: EventId;
   readonly dueAt: Micros;
   /** When its client will have gone. */
   readonly deadline: Micros | undefined;

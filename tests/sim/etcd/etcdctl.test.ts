@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseCtl } from '../../../src/components/etcd/ctl/parseCtl';
-import { viewEvent } from '../../../src/components/observe';
-import { runUntil } from '../../../src/kernel/run';
-import type { SimEvent } from '../../../src/kernel/types';
-import { outcomeOf } from '../../../src/scenario/outcome';
-import { readDocument } from '../../../src/scenario/read';
-import { compiled, watchedOf } from '../../support/parts';
+import { operate } from '../../support/operate';
 
 /** A run in which clients type behind etcdctl; the rest of the timeline as it stands in a document. */
 function play(lines: readonly (readonly [string, string, string])[], more: object[] = []) {
@@ -16,30 +11,9 @@ function play(lines: readonly (readonly [string, string, string])[], more: objec
     member: 'e2',
     command,
   }));
-  const read = readDocument({
-    apiVersion: 'orrery/v1',
-    kind: 'Scenario',
-    metadata: { name: 'case', title: 'case' },
-    until: '24s',
-    cluster: { etcd: { members: 3 }, clients: [{ name: 'c1' }, { name: 'c2' }] },
-    timeline: [{ when: { leader: 'any' }, do: 'transfer', to: 'e1' }, ...typed, ...more],
-  });
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const { system, world: start } = compiled({ scenario: read.scenario, seed: 3, actions: [] });
-  const events: SimEvent[] = [];
-  const world = runUntil(system, start, { at: read.scenario.until }, (event) => {
-    events.push(event);
-  });
-  const notes = events.flatMap(({ at, notes }) => notes.map((note) => ({ at, ...note })));
-  return {
-    outcome: outcomeOf(world, watchedOf(read.scenario)),
-    noted: (reason: string) => notes.filter((note) => note.reason === reason),
-    told: notes.filter(({ reason }) => reason === 'answer').map(({ data }) => data.text),
-    labels: events
-      .map(viewEvent)
-      .filter(({ visible }) => visible)
-      .map(({ label }) => label),
-  };
+  const timeline = [{ when: { leader: 'any' }, do: 'transfer', to: 'e1' }, ...typed, ...more];
+  const run = operate({ until: '24s', timeline });
+  return { ...run, told: run.told.map(({ text }) => text), labels: run.labels() };
 }
 
 const AUTH = [

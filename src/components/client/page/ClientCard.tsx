@@ -50,6 +50,7 @@ function Known({ client }: { client: ClientView }) {
 const marks = { waiting: '…', ok: '✓', failed: '✕', unknown: '?' } as const;
 
 function Operation({ operation }: { operation: OperationView }) {
+  const isTable = operation.text.endsWith('-+');
   return (
     <li>
       <time>{printTime(operation.sentAt)}</time>
@@ -58,7 +59,11 @@ function Operation({ operation }: { operation: OperationView }) {
           {marks[operation.outcome]}
         </span>{' '}
         {operation.label} → {operation.member}
-        {operation.text !== '' && <span className="answer">{operation.text}</span>}
+        {operation.text !== '' && (
+          <span className={isTable ? 'answer table' : 'answer'} tabIndex={isTable ? 0 : undefined}>
+            {operation.text}
+          </span>
+        )}
       </span>
     </li>
   );

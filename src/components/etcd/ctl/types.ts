@@ -113,8 +113,10 @@ export function integerOf(
 /** Lease ids are written in hexadecimal. */
 export function leaseIdOf(text: string | true | undefined): number | CtlProblem {
   if (text === undefined) return 0;
-  if (typeof text === 'string' && /^[0-9a-fA-F]{1,13}$/.test(text))
-    return Number.parseInt(text, 16);
+  const id =
+    typeof text === 'string' && /^[0-9a-fA-F]{1,16}$/.test(text) ? Number.parseInt(text, 16) : null;
+  // The model's ids have 53 bits.
+  if (id !== null && Number.isSafeInteger(id)) return id;
   return problem(
     `bad lease ID (strconv.ParseInt: parsing "${String(text)}": invalid syntax)`,
     'write it in hexadecimal, as `lease grant` printed it',

@@ -124,8 +124,12 @@ function indexOf(watchers: readonly Watcher[]): Index {
   return index;
 }
 
+/** By what they watch: in another run of this process the same ids may stand for other keys. */
 function watchSame(some: readonly Watcher[], others: readonly Watcher[]): boolean {
-  return some.length === others.length && some.every(({ id }, i) => id === others[i]?.id);
+  return (
+    some.length === others.length &&
+    some.every(({ key, end }, i) => key === others[i]?.key && end === others[i].end)
+  );
 }
 
 function build(watchers: readonly Watcher[]): Index {

@@ -46,6 +46,7 @@ export function wait(
     client,
     operation,
     since: turn.now,
+    event: turn.event,
     dueAt: turn.now + limit,
     deadline,
     stage,

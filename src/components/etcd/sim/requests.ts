@@ -1,4 +1,5 @@
 import { drawInteger } from '../../../kernel/draw';
+import { addCause } from '../../../kernel/effects';
 import { beginDefrag } from '../kv/apply';
 import { permissionError } from '../kv/auth';
 import { defragmented, hasRoom } from '../kv/bytes';
@@ -401,7 +402,10 @@ export function answerReadable(turn: MemberTurn): void {
   const { member } = turn;
   for (const waiting of member.waiting) {
     if (waiting.stage !== 'applying' || waiting.readIndex > member.raft.applied) continue;
+    const { length } = turn.effects;
     answer(turn, waiting.id, readNow(turn, waiting.operation));
+    // It may have waited for nothing but a disk that was busy for somebody else.
+    if (waiting.event !== turn.event) addCause(turn.effects, length, waiting.event);
   }
 }
 

@@ -1,0 +1,49 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: disaster
+  title: { en: Backup and restore, ko: 백업과 복원 }
+  summary:
+    en: Two of three disks are lost. A snapshot brings etcd back, without what was written since.
+    ko: 디스크 셋 중 둘을 잃어요. 스냅숏으로 etcd를 되살리지만, 그 뒤에 쓴 것은 없어요.
+  topic: etcd
+until: 30s
+rate: 1
+poster: 9s
+panels: [raft, log]
+focus: client/admin
+cluster:
+  clients: [{ name: admin }]
+timeline:
+  - { at: 2s, do: etcdctl, client: admin, member: e1, command: put color blue }
+  - { at: 3s, do: etcdctl, client: admin, member: e1, command: snapshot save backup.db }
+  - { at: 4s, do: etcdctl, client: admin, member: e1, command: put color red }
+  - { at: 6s, do: wipe, target: e2 }
+  - { at: 6s, do: wipe, target: e3 }
+  - { at: 7s, do: etcdctl, client: admin, member: e1, command: endpoint health }
+  # e1 still has red. To keep it instead: crash e1, then startMember with forceNewCluster.
+  - { at: 13s, do: wipe, target: e1 }
+  - at: 14s
+    do: etcdctl
+    client: admin
+    member: e1
+    command: snapshot restore backup.db --name e1 --initial-cluster e1=http://e1:2380,e2=http://e2:2380,e3=http://e3:2380 --initial-cluster-token again
+  - at: 15s
+    do: etcdctl
+    client: admin
+    member: e2
+    command: snapshot restore backup.db --name e2 --initial-cluster e1=http://e1:2380,e2=http://e2:2380,e3=http://e3:2380 --initial-cluster-token again
+  - at: 16s
+    do: etcdctl
+    client: admin
+    member: e3
+    command: snapshot restore backup.db --name e3 --initial-cluster e1=http://e1:2380,e2=http://e2:2380,e3=http://e3:2380 --initial-cluster-token again
+  - { at: 17s, do: restart, target: e1 }
+  - { at: 18s, do: restart, target: e2 }
+  - { at: 19s, do: restart, target: e3 }
+  - { at: 22s, do: etcdctl, client: admin, member: e1, command: endpoint status --cluster -w table }
+  - { at: 23s, do: etcdctl, client: admin, member: e2, command: get color --print-value-only }
+expect:
+  - { path: clients.admin.last.text, equals: blue }
+  - { path: etcd.leaderCount, equals: 1 }
+  - { path: raft.violations, equals: 0 }
