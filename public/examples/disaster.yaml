@@ -10,7 +10,7 @@ metadata:
 until: 30s
 rate: 1
 poster: 9s
-panels: [raft, log]
+panels: [raft, etcd]
 focus: client/admin
 cluster:
   clients: [{ name: admin }]
