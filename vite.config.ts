@@ -96,7 +96,7 @@ const THREADS = [
   // Whoever has it first would otherwise be fetched by all who hash.
   { name: 'sha256', test: /kernel\/sha256\.ts$/ },
   // Laboratories have members of etcd as well.
-  { name: 'members', test: /components\/etcd\/(?:sim\/founding|types)\.ts$/ },
+  { name: 'members', test: /components\/etcd\/(?:sim\/(?:founding|member)|types)\.ts$/ },
   // What several parts of Kubernetes are made of. Else whoever comes first below would carry it for the others.
   {
     name: 'kube',

@@ -55,8 +55,10 @@ function reply(message: Reply): void {
 /** Fetches what other runs than this one need, so that they can be played without a network. */
 async function fetchAhead(): Promise<void> {
   await Promise.allSettled([
-    // Each as for a run in which a request's body is YAML, whose reader comes on demand.
-    ...COMPONENTS.map(async ({ part }) => (await part()).prepare?.(['application/yaml'])),
+    // Each as for a run with etcdctl and a request's body in YAML, whose readers come on demand.
+    ...COMPONENTS.map(async ({ part }) =>
+      (await part()).prepare?.(['application/yaml', 'etcdctl']),
+    ),
     fetchInquiries(),
     import('../components/scheduler/board'),
     import('../components/scheduler/sim/cel'),

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
+import { fetchEtcdctl } from '../../src/components/client/sim/client';
 import type { Parts, Watched } from '../../src/components/contract';
 import { COMPONENTS } from '../../src/components/list';
 import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
@@ -18,6 +19,7 @@ const fetched = await Promise.all(
 await fetchCel();
 await fetchAdmissionCel();
 await fetchYaml();
+await fetchEtcdctl();
 
 export function partsFor(cluster: ClusterSpec): Parts {
   const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

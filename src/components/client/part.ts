@@ -4,12 +4,15 @@ import { releaseOf } from '../etcd/members';
 import type { EtcdSpec } from '../etcd/types';
 import { askingClients } from './names';
 import { outcomeOfClient, viewClient } from './observe';
-import { client as reacting } from './sim/client';
+import { fetchEtcdctl, client as reacting } from './sim/client';
 import type { ClientSpec, ClientState } from './types';
 
 /** Clients of etcd, as the simulation knows them. */
 export const client: SimPart = {
   kinds: ['client'],
+  prepare: async (written) => {
+    if (JSON.stringify(written).includes('"etcdctl"')) await fetchEtcdctl();
+  },
   // Whoever is founded here has a client's state.
   reacting: () => () => reacting as unknown as Component,
   found: ({ clients, etcd }, _seed, later) => [

@@ -1,18 +1,9 @@
+import { assert } from '../../../kernel/assert';
 import type { Component, Effect, Occurrence } from '../../../kernel/types';
-import { printAnswer } from '../../etcd/ctl/printAnswer';
 import { DEADLINE_EXCEEDED } from '../../etcd/sim/errors';
 import type { Operation, ResponseBody } from '../../etcd/types';
 import { labelOf } from '../talk';
 import type { ClientBody, ClientOperation, ClientState, ClientTurn } from '../types';
-import {
-  askAgain,
-  endCommands,
-  giveUpCommand,
-  hearCommand,
-  refuseCommand,
-  runCommand,
-  wakeCommand,
-} from './etcdctl';
 import { endRunning, hearKeepAlive, hearWatch, openWatch, pingWatch, renew } from './running';
 import {
   BACKOFF,
@@ -32,6 +23,13 @@ import {
  * became of a write is then unknown to it.
  */
 export const client: Component<ClientState> = { react };
+
+/** Absent = no run has used it, so there are no commands. */
+let etcdctl: typeof import('./etcdctl') | undefined;
+
+export async function fetchEtcdctl(): Promise<void> {
+  etcdctl ??= await import('./etcdctl');
+}
 
 function react(state: ClientState, event: Occurrence): readonly [ClientState, readonly Effect[]] {
   const turn: ClientTurn = { event, client: { ...state }, effects: [] };
@@ -54,7 +52,8 @@ function handle(turn: ClientTurn, body: ClientBody): void {
       return;
     }
     case 'ETCDCTL':
-      runCommand(turn, body);
+      assert(etcdctl !== undefined, 'etcdctl is fetched before a run that uses it');
+      etcdctl.runCommand(turn, body);
       return;
     case 'LOOP':
       loop(turn);
@@ -66,7 +65,7 @@ function handle(turn: ClientTurn, body: ClientBody): void {
       sendAgain(turn, body.id);
       return;
     case 'REFUSED':
-      refuseCommand(turn, body.id);
+      etcdctl?.refuseCommand(turn, body.id);
       return;
     case 'Response':
       hear(turn, body);
@@ -135,16 +134,17 @@ function singleOf({ client, event }: ClientTurn, id: string): Single | undefined
 /** The client's patience is over. A write may still happen: nobody has said no. */
 function giveUp(turn: ClientTurn, number: number): void {
   const one = singleOf(turn, `${turn.event.to}#${number}`);
-  if (one === undefined) giveUpCommand(turn, number);
+  if (one === undefined) etcdctl?.giveUpCommand(turn, number);
   else finish(turn, one, outcomeOfError(one.operation, DEADLINE_EXCEEDED), DEADLINE_EXCEEDED);
 }
 
 function hear(turn: ClientTurn, body: ResponseBody): void {
   const one = singleOf(turn, body.id);
   if (one === undefined) {
-    hearCommand(turn, body);
+    etcdctl?.hearCommand(turn, body);
     wakeCommand(turn, hearKeepAlive(turn, body), 'expired');
-  } else if (body.ok) finish(turn, one, 'ok', textOf(turn, one.operation, body));
+  } else if (body.ok)
+    finish(turn, one, 'ok', one.operation.op === 'get' ? (body.value ?? '') : 'OK');
   else if (one.deadline !== null && isRetried(one.operation, body, one.retries))
     wake(turn, `again/${body.id}`, BACKOFF, { type: 'AGAIN', id: body.id });
   else finish(turn, one, outcomeOfError(one.operation, body.error), body.error, body.grpc);
@@ -153,7 +153,7 @@ function hear(turn: ClientTurn, body: ResponseBody): void {
 function sendAgain(turn: ClientTurn, id: string): void {
   const one = singleOf(turn, id);
   if (one === undefined) {
-    askAgain(turn, id);
+    etcdctl?.askAgain(turn, id);
     return;
   }
   turn.client.waiting = turn.client.waiting.map((each) =>
@@ -162,9 +162,12 @@ function sendAgain(turn: ClientTurn, id: string): void {
   sendRequest(turn, one.to, id, one.operation, one.deadline);
 }
 
-function textOf({ client }: ClientTurn, operation: Operation, answer: ResponseBody): string {
-  if (operation.op !== 'kv') return operation.op === 'get' ? (answer.value ?? '') : 'OK';
-  return printAnswer(answer, operation.kv, { format: 'simple', release: client.release }) ?? '';
+function wakeCommand(
+  turn: ClientTurn,
+  number: number | undefined,
+  told: 'changed' | 'expired',
+): void {
+  if (number !== undefined) etcdctl?.wakeCommand(turn, number, told);
 }
 
 /**
@@ -173,7 +176,7 @@ function textOf({ client }: ClientTurn, operation: Operation, answer: ResponseBo
  */
 function quit(turn: ClientTurn, signal: 'KILL' | 'INT'): void {
   endRunning(turn);
-  endCommands(turn, signal);
+  etcdctl?.endCommands(turn, signal);
   for (const one of turn.client.waiting)
     if (one.operation !== null) finish(turn, one, outcomeOfError(one.operation, KILLED), KILLED);
   // Also what the end of a request of its own load has just set.

@@ -303,12 +303,8 @@ export function giveUpCommand(turn: ClientTurn, number: number): void {
   if (command !== undefined) whenAnswered(turn, abandon(turn, command, DEADLINE_EXCEEDED));
 }
 
-/** What a command has watched has changed, or its lease is gone; undefined = no command is concerned. */
-export function wakeCommand(
-  turn: ClientTurn,
-  number: number | undefined,
-  told: 'changed' | 'expired',
-): void {
+/** What a command has watched has changed, or its lease is gone. */
+export function wakeCommand(turn: ClientTurn, number: number, told: 'changed' | 'expired'): void {
   const command = turn.client.commands.find((one) => one.number === number);
   if (command === undefined) return;
   // Who still waits in the queue learns that its key is gone when its turn comes.
