@@ -86,7 +86,9 @@ export class GrowingTimeline {
 
 function stoppedMember(event: SimEvent): string | null {
   const { signal } = event.body as { signal?: string };
-  return event.body.type === 'STOP' && signal !== 'TERM' ? memberName(event.to) : null;
+  const isKilled = event.body.type === 'STOP' && signal !== 'TERM';
+  const hasEnded = event.notes.some(({ reason }) => reason === 'exited' || reason === 'wiped');
+  return isKilled || hasEnded ? memberName(event.to) : null;
 }
 
 /** The side a leader was on when its reign ended, if a cut was on at some time of it. */

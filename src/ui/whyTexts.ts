@@ -100,7 +100,7 @@ const en: WhyTexts = {
     exitForgetful: (v) =>
       `${v.who} has ended: the others count on what it has lost. Remove it, add it again, and start it with an empty directory and --initial-cluster-state=existing.`,
     exitStranger: (v) =>
-      `${v.who} has ended: the cluster has no place for it. First comes member add.`,
+      `${v.who} has ended: the cluster has no place for it. First member add must be accepted.`,
     stalled: (v) =>
       `${v.who} waits for its disk. Until that has written, it sends nothing and its timers stand still.`,
     exitOther: (v) => `${v.who} has ended by itself.`,
@@ -292,7 +292,8 @@ const ko: WhyTexts = {
       `${v.who}의 ID가 클러스터에서 제거되어 종료했어요. 돌아오려면 디렉터리를 비우고 member add를 한 뒤 --initial-cluster-state=existing으로 시작해야 해요.`,
     exitForgetful: (v) =>
       `${p(v.who, '이/가')} 잃어버린 기록을 다른 멤버들은 믿고 있어서 종료했어요. 제거하고 다시 추가한 뒤, 빈 디렉터리에서 --initial-cluster-state=existing으로 시작하세요.`,
-    exitStranger: (v) => `클러스터에 ${v.who}의 자리가 없어서 종료했어요. member add가 먼저예요.`,
+    exitStranger: (v) =>
+      `클러스터에 ${v.who}의 자리가 없어서 종료했어요. member add가 먼저 받아들여져야 해요.`,
     stalled: (v) =>
       `${p(v.who, '이/가')} 디스크를 기다려요. 다 쓸 때까지 아무것도 보내지 못하고 타이머도 멈춰요.`,
     exitOther: (v) => `${p(v.who, '이/가')} 스스로 종료했어요.`,

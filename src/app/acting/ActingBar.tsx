@@ -172,6 +172,9 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
 
 /** Who belongs to the cluster; adding, promoting and removing, one change at a time, as Raft wants it. */
 function MembersSheet({ onDone }: { onDone: () => void }) {
+  const isStrict = useOrreryState(
+    ({ run }) => run?.input.scenario.cluster.etcd.strictReconfigCheck,
+  );
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const obstacle = useOrreryState(obstacleToActing);
@@ -219,6 +222,7 @@ function MembersSheet({ onDone }: { onDone: () => void }) {
           </li>
         ))}
       </ul>
+      {isStrict && <p className="look">{words.strict}</p>}
       <div className="sheet-foot">
         {tool(words.addVoter(name), words.addVoter(name), {
           do: 'addMember',

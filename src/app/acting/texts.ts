@@ -33,6 +33,7 @@ interface ActingTexts {
   readonly membership: Readonly<Record<'voter' | 'learner' | 'outgoing' | 'none', string>>;
   readonly addVoter: (name: string) => string;
   readonly addLearner: (name: string) => string;
+  readonly strict: string;
   readonly promote: string;
   readonly remove: string;
   readonly whichMember: (deed: string, name: string) => string;
@@ -83,6 +84,7 @@ const en: ActingTexts = {
   membership: { voter: 'voter', learner: 'learner', outgoing: 'leaving', none: 'no member' },
   addVoter: (name) => `Add voter ${name}`,
   addLearner: (name) => `Add learner ${name}`,
+  strict: 'etcd adds nobody until all voters have been connected for 5 s.',
   promote: 'Promote',
   remove: 'Remove',
   whichMember: (deed, name) => `${deed} ${name}`,
@@ -139,6 +141,7 @@ const ko: ActingTexts = {
   membership: { voter: '투표 멤버', learner: '러너', outgoing: '나가는 중', none: '멤버 아님' },
   addVoter: (name) => `투표 멤버 ${name} 추가`,
   addLearner: (name) => `러너 ${name} 추가`,
+  strict: '투표 멤버가 모두 5초 이상 연결돼 있어야 추가할 수 있어요.',
   promote: '승격',
   remove: '제거',
   whichMember: (deed, name) => `${name} ${deed}`,

@@ -11,7 +11,10 @@ export function appearanceOf({ status, membership, role }: MemberView): Appearan
 
 /** "Leader of term 3, on side A": the one line that says what a member is. */
 export function roleSentence(member: MemberView, network: NetworkView | null): Text {
-  const { en, ko } = bareSentence(member);
+  const bare = bareSentence(member);
+  const { en, ko } = member.isJoining
+    ? { en: `${bare.en}, serves no client yet`, ko: `${bare.ko}, 아직 클라이언트를 받지 않음` }
+    : bare;
   const side = network?.sides.find(({ members }) => members.includes(member.name));
   if (side === undefined) return { en, ko };
   return { en: `${en}, on side ${side.letter}`, ko: `${side.letter}쪽, ${ko}` };

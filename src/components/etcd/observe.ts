@@ -33,7 +33,7 @@ export function viewMember(state: MemberState, recall: Recall, cluster: MemberSt
     name: config.name,
     status,
     role: raft.role,
-    isJoining: state.joining !== null,
+    isJoining: state.joining !== null && state.joining.stage !== 'founding',
     isEmpty: state.disk.identity === null,
     exit: state.exit,
     membership,

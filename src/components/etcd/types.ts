@@ -452,7 +452,7 @@ export interface MemberView {
   readonly status: 'running' | 'stopped' | 'paused';
   /** Active state of the member's statechart. */
   readonly role: Role;
-  /** Runs, but lets no client in yet. */
+  /** Has started after the founding, and lets no client in yet. */
   readonly isJoining: boolean;
   /** Its data directory is empty. */
   readonly isEmpty: boolean;

@@ -59,16 +59,23 @@ const addMember = verb('addMember', {
     en: ({ member, learner }) => `add ${learner ? 'learner ' : ''}${member}`,
     ko: ({ member, learner }) => `${learner ? '러너 ' : ''}${member} 추가`,
   },
-  offers: ({ leader, nextName }) =>
-    (leader === null ? [] : [false, true]).map((learner) => ({
-      id: learner ? 'add-learner' : 'add-member',
-      line: {
-        en: `Add ${learner ? 'learner' : 'member'} ${nextName}`,
-        ko: `${learner ? '러너' : '멤버'} ${nextName} 추가`,
-      },
-      find: 'add join',
-      action: { do: 'addMember', member: nextName, learner },
-    })),
+  offers: ({ leader, members, nextName }) => {
+    const vacant = members.filter(
+      ({ isEmpty, membership, status }) => isEmpty && membership === 'none' && status === 'stopped',
+    );
+    return (leader === null ? [] : [nextName, ...vacant.map(({ name }) => name)]).flatMap(
+      (member) =>
+        [false, true].map((learner) => ({
+          id: `add-${learner ? 'learner' : 'member'}${member === nextName ? '' : `/${member}`}`,
+          line: {
+            en: `Add ${learner ? 'learner' : 'member'} ${member}`,
+            ko: `${learner ? '러너' : '멤버'} ${member} 추가`,
+          },
+          find: 'add join',
+          action: { do: 'addMember', member, learner },
+        })),
+    );
+  },
 });
 
 const removeMember = verb('removeMember', {

@@ -62,7 +62,7 @@ function Known({ member }: { member: MemberView }) {
         />
       )}
       <MemberFields member={member} />
-      <Why selection={isLed ? member.id : 'leader'} />
+      <Why selection={isLed || member.exit !== '' || member.isEmpty ? member.id : 'leader'} />
       <Ballots member={member} />
       <ProgressTable member={member} />
       {member.status !== 'stopped' && (
