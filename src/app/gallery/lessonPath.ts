@@ -91,6 +91,7 @@ export const PATH: readonly Chapter[] = [
       'quorum-loss',
       '○stale-read',
       '○slow-disk',
+      '○replace-member',
       '○figure-8',
       'disturbing-rejoin',
     ],

@@ -6,6 +6,7 @@ import { drawBoxes, drawCounts, drawValues, drawVotes } from './drawStage';
 import type { Ground, RingMarks } from './ringLayout';
 import type { MemberMark } from './ringMembers';
 import type { StagedRing, StageMarks } from './stageLayout';
+import { drawVoters } from './stageVoters';
 
 /** Joins the marks of the ring to SVG. Keys are names, so that a member stays the same through time travel. */
 export function drawRing(
@@ -14,6 +15,7 @@ export function drawRing(
 ): void {
   const root = select(svg);
   drawGround(layer(root, 'ground'), marks.ground);
+  if (marks.stage !== undefined) drawVoters(layer(root, 'fence'), marks.stage.voters);
   drawLinks(layer(root, 'links'), marks.links);
   drawFlights(layer(root, 'flights'), marks.flights, marks.crowds);
   drawMembers(layer(root, 'members'), marks.members);

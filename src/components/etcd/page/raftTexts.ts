@@ -5,7 +5,7 @@ export interface RaftTexts {
   readonly table: string;
   readonly drawing: string;
   readonly role: Readonly<Record<'follower' | 'precandidate' | 'candidate' | 'leader', string>>;
-  readonly status: Readonly<Record<'stopped' | 'paused', string>>;
+  readonly status: Readonly<Record<'stopped' | 'paused' | 'outside' | 'exited', string>>;
   readonly learner: string;
   readonly leaderOf: (term: number) => string;
   readonly leadsFor: (ms: string) => string;
@@ -53,6 +53,9 @@ export interface RaftTexts {
     readonly majority: string;
     readonly ok: string;
     readonly disk: string;
+    readonly learner: string;
+    /** If that one counted, too. */
+    readonly with: (name: string) => string;
     readonly after: (time: string) => string;
     /** What a client's error text says in plain words; null = it says so itself. */
     readonly means: (text: string) => string | null;
@@ -82,7 +85,7 @@ const en: RaftTexts = {
     candidate: 'candidate',
     leader: 'leader',
   },
-  status: { stopped: 'stopped', paused: 'paused' },
+  status: { stopped: 'stopped', paused: 'paused', outside: 'not a member', exited: 'exited' },
   learner: 'learner',
   leaderOf: (term) => `leader, term ${term}`,
   leadsFor: (ms) => `for ${ms}`,
@@ -141,6 +144,8 @@ const en: RaftTexts = {
     of: (have, all) => `${ENGLISH[have] ?? have} of ${ENGLISH[all] ?? all}`,
     majority: 'a majority',
     disk: 'disk',
+    learner: 'learner',
+    with: (name) => `with ${name}`,
     ok: 'ok',
     after: (time) => `after ${time}`,
     means: (text) => (NO_ANSWER.has(text) ? 'its words for: no answer in time' : null),
@@ -156,7 +161,7 @@ const ko: RaftTexts = {
   table: '표로 보기',
   drawing: '그림으로 보기',
   role: { follower: '팔로워', precandidate: '예비 후보', candidate: '후보', leader: '리더' },
-  status: { stopped: '멈춤', paused: '일시 정지' },
+  status: { stopped: '멈춤', paused: '일시 정지', outside: '멤버 아님', exited: '종료됨' },
   learner: '러너(learner)',
   leaderOf: (term) => `리더, 임기 ${term}`,
   leadsFor: (ms) => `${ms}째`,
@@ -215,6 +220,8 @@ const ko: RaftTexts = {
     of: (have, all) => `${KOREAN[all] ?? all} 중 ${KOREAN[have] ?? have}`,
     majority: '과반수',
     disk: '디스크',
+    learner: '러너',
+    with: (name) => `${name}까지 세면`,
     ok: 'ok',
     after: (time) => `${time} 뒤`,
     means: (text) => (NO_ANSWER.has(text) ? '제때 답이 없었다는 뜻이에요' : null),

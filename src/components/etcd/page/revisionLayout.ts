@@ -138,6 +138,7 @@ export function layoutRevisions(input: RevisionInput): RevisionMarks {
         boxes: rows.map((row, i) => boxOf(row, i, plan, input)),
         votes: null,
         disks: [],
+        voters: null,
         counts: [],
       },
     },

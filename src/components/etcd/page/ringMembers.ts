@@ -191,6 +191,10 @@ function linesOf(
     ];
   }
   if (look === 'follower' || look === 'learner') return [];
+  if (look === 'stopped' && member.membership === 'none')
+    return [{ text: texts.status.outside, tone: 'strong' }];
+  if (look === 'stopped' && member.exit !== '')
+    return [{ text: texts.status.exited, tone: 'strong' }];
   const words =
     look === 'candidate' || look === 'precandidate'
       ? `${texts.role[look]}, T${look === 'candidate' ? member.term : member.term + 1}`

@@ -18,7 +18,7 @@ export interface BoxMark extends Point {
 interface Line extends Point {
   readonly text: string;
   readonly anchor: 'start' | 'middle' | 'end';
-  readonly tone: 'heard' | 'meaning' | 'waited';
+  readonly tone: 'typed' | 'heard' | 'meaning' | 'waited';
 }
 
 interface Circle extends Point {
@@ -39,6 +39,8 @@ export interface Surroundings {
   /** What a question hangs on. */
   readonly asked: string;
   readonly texts: RaftTexts;
+  /** Where members come and go, an operator stands level with this one, and its commands are written out. */
+  readonly beside?: Point & { readonly r: number };
 }
 
 /** Mean widths of letters at 20 and at 14 px, the latter as machines write. Korean ones are wider. */
@@ -80,7 +82,11 @@ export function layoutBoxes(
     };
     // It keeps its place when it turns to another member.
     const first = around.members.find(({ id }) => id === `etcd/${client.operations[0]?.member}`);
-    const place = placeFor(size, first ?? target, boxes, around);
+    const { beside, room } = around;
+    const isOperator = beside !== undefined && boxes.length === 0;
+    const place = isOperator
+      ? { x: Math.min(beside.x + 9 * beside.r, room.x + room.width - size.width / 2), y: beside.y }
+      : placeFor(size, first ?? target, boxes, around);
     boxes.push({
       id: client.id,
       name: client.name,
@@ -89,8 +95,9 @@ export function layoutBoxes(
       member: target.id,
       outcome: newest.outcome,
       // Where a phone asks what it will hear, a mark stands in place of its words.
-      words:
-        around.isNarrow && around.asked === client.id && newest.outcome === 'waiting'
+      words: isOperator
+        ? commandOf(newest, { ...size, ...place }, around)
+        : around.isNarrow && around.asked === client.id && newest.outcome === 'waiting'
           ? []
           : wordsOf(newest, now, { ...size, ...place }, around),
     });
@@ -247,6 +254,23 @@ function wordsOf(
     ...(ways.find((way) => !way.some((line) => covers(line, around))) ?? ways.at(-1) ?? []),
     ...(isLow ? [] : [{ ...waited, x: box.x, y: bottom + 24, anchor: 'middle' as const }]),
   ];
+}
+
+/** Above it, as on a terminal: the command, and under that the error or "ok". */
+function commandOf(
+  { label, outcome, text }: ClientView['operations'][number],
+  box: Box,
+  { texts, isLarge }: Surroundings,
+): Line[] {
+  const answer = outcome === 'waiting' ? '' : outcome === 'ok' ? texts.stage.ok : text;
+  const heard = answer.match(/\S.{0,39}(?= |$)|\S+/g) ?? [''];
+  return [label, ...heard].map((line, i) => ({
+    text: line,
+    tone: i === 0 ? 'typed' : 'heard',
+    x: box.x + box.width / 2,
+    y: box.y - box.height / 2 - (isLarge ? 38 : 24) - (heard.length - i) * (isLarge ? 24 : 18),
+    anchor: 'end',
+  }));
 }
 
 function covers(line: Line, { members, counts, isLarge }: Surroundings): boolean {

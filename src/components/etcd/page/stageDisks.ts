@@ -11,6 +11,8 @@ export interface DiskMark extends Point {
   readonly scale: number;
   /** The newest write that it has. */
   readonly holds: string;
+  /** Nothing is on it, not even whose it is. */
+  readonly isEmpty: boolean;
   /** How long a write takes, if the disk is slow. */
   readonly takes: string;
   /** How far the write under way has come; null = the disk rests. */
@@ -18,13 +20,14 @@ export interface DiskMark extends Point {
 }
 
 export function diskOf(
-  { id, name, log, durable, syncingUntil, slowDisk }: MemberView,
+  { id, name, log, durable, syncingUntil, slowDisk, isEmpty }: MemberView,
   { x, y, r }: Point & { readonly r: number },
   now: number,
   word: string,
 ): DiskMark {
+  // What etcd writes of its own, such as that a member has started, is no key with a value.
   const holds =
-    log.findLast(({ kind, index }) => kind === 'write' && index <= durable)?.label ?? '';
+    log.findLast(({ label, index }) => label.includes('=') && index <= durable)?.label ?? '';
   const takes = slowDisk === null ? '' : printDuration(slowDisk);
   const left = (syncingUntil ?? now) - now;
   return {
@@ -34,6 +37,7 @@ export function diskOf(
     scale: round(r / 26),
     label: [name, word, holds, takes].join(' '),
     holds,
+    isEmpty,
     takes,
     share: left > 0 && slowDisk ? Math.max(0, 1 - left / slowDisk) : null,
   };
@@ -62,7 +66,8 @@ export function drawDisks(root: Layer, disks: readonly DiskMark[]): void {
       return group;
     })
     .call(attrs, {
-      class: ({ share }) => (share === null ? 'disk' : 'disk busy'),
+      class: ({ share, isEmpty }) =>
+        share !== null ? 'disk busy' : isEmpty ? 'disk empty' : 'disk',
       'data-entity': ({ id }) => id,
       'aria-label': ({ label }) => label,
       transform: ({ x, y, scale }) => `translate(${x} ${y}) scale(${scale})`,

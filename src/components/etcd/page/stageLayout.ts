@@ -17,6 +17,7 @@ import { bodyOf, lookWord, type MemberMark, timerOf, type ValueMark } from './ri
 import { type BoxMark, LARGE, LOW, layoutBoxes } from './stageClients';
 import { type DiskMark, diskOf } from './stageDisks';
 import { type Carriage, type End, layoutCarried, layoutLanded } from './stageFlights';
+import { SEATS, seatsIn, type VotersMark, votersOf } from './stageVoters';
 import { type RaftWorld, sideOf, votesAmong } from './world';
 
 /**
@@ -32,6 +33,7 @@ export interface StageMarks {
   readonly boxes: readonly BoxMark[];
   readonly votes: VotesMark | null;
   readonly disks: readonly DiskMark[];
+  readonly voters: VotersMark | null;
   /** Who is how many: `three of five`. */
   readonly counts: readonly CountMark[];
 }
@@ -79,11 +81,14 @@ export function layoutStage(input: StageInput): StagedRing {
   const { centre, radius, r, isNarrow } = plan;
   const n = world.members.length;
   const axes = { x: radius, y: radius };
+  const seats = show.has('voters') && n <= SEATS ? seatsIn(room, isNarrow) : null;
   const circles = world.members.map((member, i) => ({
-    ...onRing(centre, axes, i, n),
+    ...(seats?.[i] ?? { ...onRing(centre, axes, i, n), r }),
     id: member.id,
-    r,
   }));
+  const gone = world.members.filter(({ membership }) => seats !== null && membership === 'none');
+  const isShown = ({ id }: { readonly id: string }) =>
+    show.has('removed') || gone.every((one) => one.id !== id);
   const ground = groundOf(world, size, centre, axes, circles);
   const counts = show.has('majority') ? countsOf(world, circles, plan, texts) : [];
   const boxes = show.has('clients')
@@ -97,6 +102,7 @@ export function layoutStage(input: StageInput): StagedRing {
         isCrowded: room.width < WIDE && world.clients.length > 2,
         asked,
         texts,
+        ...(seats !== null && { beside: seats[0] }),
       })
     : [];
   const ends = new Map<string, End>([...circles, ...boxes].map((end) => [end.id, end]));
@@ -110,6 +116,8 @@ export function layoutStage(input: StageInput): StagedRing {
       !show.has('terms') ? null : isNarrow ? String(term) : texts.stage.term(term),
     ok: texts.stage.ok,
     letter: input.isLarge ? LARGE * MONO : MONO,
+    // Commands and answers stand at the client.
+    ...(seats !== null && { says: () => null }),
   };
   const isCommitted = committedIn(world);
   const written = writesIn(world);
@@ -126,7 +134,7 @@ export function layoutStage(input: StageInput): StagedRing {
     ...size,
     ground,
     links: linksOf(world, ends, boxes, [...world.flights, ...landed]),
-    members,
+    members: members.filter(isShown),
     flights: [...layoutLanded(landed, carriage), ...layoutCarried(world.flights, carriage, now)],
     crowds: [],
     clients: [],
@@ -134,10 +142,13 @@ export function layoutStage(input: StageInput): StagedRing {
       boxes,
       votes: show.has('votes') ? votesOf(world.election, plan, input) : null,
       disks: show.has('disks')
-        ? world.members.map((member, i) =>
-            diskOf(member, circles[i] ?? { ...centre, r }, now, texts.stage.disk),
-          )
+        ? world.members
+            .map((member, i) =>
+              diskOf(member, circles[i] ?? { ...centre, r }, now, texts.stage.disk),
+            )
+            .filter(isShown)
         : [],
+      voters: seats === null ? null : votersOf(world.members, seats, show, texts),
       counts,
     },
   };
@@ -211,7 +222,18 @@ function memberMark(
     ballots: [],
     cells: [],
     values: show.has('values') ? valuesOf(member, at, isFinal, isLarge ? LARGE * MONO : MONO) : [],
-    words: [],
+    words:
+      show.has('voters') && member.membership === 'learner'
+        ? [
+            {
+              x: at.x,
+              y: at.y - at.r - 8,
+              anchor: 'middle',
+              text: texts.stage.learner,
+              tone: 'strong',
+            },
+          ]
+        : [],
     label: texts.memberName(
       member.name,
       lookWord(appearanceOf(member), texts),
@@ -227,6 +249,9 @@ function memberMark(
 /** Who only asks whether an election would help looks like all others, unless the lesson is about votes. */
 function lookIn(member: MemberView, show: ReadonlySet<string>): MemberMark['look'] {
   const look = appearanceOf(member);
+  // A learner is told by its word and its place; one that has yet to start is dashed, not crossed out.
+  if (show.has('voters') && member.membership === 'learner' && look !== 'paused')
+    return look === 'learner' ? 'follower' : member.isEmpty ? 'precandidate' : look;
   return look === 'precandidate' && !show.has('votes') ? 'follower' : look;
 }
 

@@ -1,0 +1,215 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: replace-member
+  title: { en: Replacing a member, ko: 멤버 교체하기 }
+  summary:
+    en: One of three members has lost its disk. The order of the repair matters.
+    ko: 세 멤버 중 하나가 디스크를 잃었어요. 고치는 순서가 중요해요.
+  question:
+    en: How is a dead etcd member replaced safely?
+    ko: 죽은 etcd 멤버는 어떻게 안전하게 교체할까요?
+  topic: etcd
+  level: 2
+  minutes: 4
+seed: 7
+until: 20s
+rate: 0.5
+panels: [raft]
+cluster:
+  etcd: { members: 3 }
+  network:
+    latency: { min: 10ms, max: 15ms }
+    clientLatency: 2ms
+  clients:
+    - name: admin
+      title: { en: we, ko: 우리 }
+timeline:
+  # Whoever wins the first election hands over to e1, so that the lesson is the same for every seed.
+  - { when: { leader: { members: any, known: majority } }, name: hand-over, do: transfer, to: e1 }
+  - { at: 5s, do: put, client: admin, member: e1, key: x, value: 1 }
+  # etcd accepts no newcomer until its members have been connected for five seconds.
+  - { at: 8s, name: lose, do: wipe, target: e3 }
+  - { at: 10s, name: add, do: etcdctl, client: admin, member: e1, command: member add e4 }
+  - { at: 11s, name: remove, do: etcdctl, client: admin, member: e1, command: member remove e3 }
+  - at: 12s
+    name: learner
+    do: etcdctl
+    client: admin
+    member: e1
+    command: member add e4 --learner
+  - { at: 13s, name: early, do: etcdctl, client: admin, member: e1, command: member promote e4 }
+  - { at: 14s, name: start, do: startMember, target: e4 }
+  - { at: 16s, name: promote, do: etcdctl, client: admin, member: e1, command: member promote e4 }
+moments:
+  add-told: { when: { event: { type: answer }, after: add } }
+  removed: { when: { event: { type: config, member: e1 }, after: remove } }
+  remove-told: { when: { event: { type: answer }, after: remove } }
+  added: { when: { event: { type: config, member: e1 }, after: learner } }
+  learner-told: { when: { event: { type: answer }, after: learner } }
+  early-told: { when: { event: { type: answer }, after: early } }
+  copied: { when: { event: { type: append, member: e4 }, after: start } }
+  promoted: { when: { event: { type: config, member: e4 }, after: promote } }
+poster: { moment: copied, plus: 100ms }
+expect:
+  - { at: { moment: add-told }, path: clients.admin.last.text, contains: unhealthy cluster }
+  - { at: { moment: add-told }, path: etcd.voters, equals: 3 }
+  - { at: { moment: remove-told }, path: etcd.voters, equals: 2 }
+  - { at: { moment: learner-told }, path: clients.admin.last.outcome, equals: ok }
+  - { at: { moment: early-told }, path: clients.admin.last.text, contains: in sync with leader }
+  - { at: { moment: promote }, path: etcd.voters, equals: 2 }
+  - { at: { moment: promote }, path: etcd.members.e4.keys.x, equals: "1" }
+  - { path: etcd.voters, equals: 3 }
+  - { path: etcd.quorum, equals: 2 }
+  - { path: etcd.leader, equals: e1 }
+  - { path: raft.violations, equals: 0 }
+figure: ring
+# A step with a command begins once that is sent, so that the answer to the one before is gone.
+lesson:
+  - stop: { moment: lose, plus: -100ms }
+    from: { moment: lose, plus: -100ms }
+    show: [members, leader, disks, voters]
+    clauses:
+      - en: Inside the line are the members that count for a majority.
+        ko: 과반수는 선 안의 멤버들로 따져요.
+      - en: Each has x=1 on its disk.
+        ko: 저마다 디스크에 x=1이 있어요.
+    noteRef: E5
+  - stop: { moment: lose, plus: 100ms }
+    clauses:
+      - en: e3 loses its disk and dies.
+        ko: e3이 디스크를 잃고 죽어요.
+        when: { moment: lose }
+      - en: Though dead, it still counts.
+        ko: 죽었어도 여전히 수에 들어가요.
+        when: { moment: lose, plus: 100ms }
+  - stop: { moment: add, plus: 1ms }
+    from: { moment: add, plus: 10us }
+    show: [members, leader, disks, voters, newcomer, clients]
+    fly: [{ type: Request, from: admin }]
+    clauses:
+      - en: We have a new machine, e4, and ask etcd to add it.
+        ko: 새 머신 e4를 준비하고 etcd에 추가해 달라고 해요.
+    ask:
+      kind: choice
+      at: clients
+      question: { en: What does etcd do?, ko: etcd는 어떻게 할까요? }
+      reveal: { moment: add-told }
+      options:
+        - text: { en: It adds e4 as a fourth, ko: e4를 네 번째로 추가해요 }
+          if: { path: etcd.voters, equals: 4 }
+          because:
+            en: Not while a member is dead.
+            ko: 죽은 멤버가 있는 동안에는 안 돼요.
+        - text: { en: It puts e4 in e3's place, ko: e3 자리에 e4를 넣어요 }
+          if: { path: clients.admin.last.outcome, equals: ok }
+          because:
+            en: etcd cannot know that e3 is gone for good.
+            ko: etcd는 e3이 영영 사라졌는지 알 수 없어요.
+        - text: { en: It refuses, ko: 거절해요 }
+          because: { en: In this run it did not., ko: 이번 실행에서는 아니었어요. }
+  - stop: { moment: add-told }
+    answers: true
+    show: [members, leader, disks, voters, newcomer, supposed, clients]
+    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    clauses:
+      - en: etcd refuses.
+        ko: etcd는 거절해요.
+        when: { moment: add-told }
+      - en: Four would need three for a majority, and only two are running.
+        ko: 넷이 되면 과반수는 셋인데, 돌고 있는 멤버는 둘뿐이에요.
+        when: { moment: add-told }
+    noteRef: E5
+  - stop: { moment: remove-told }
+    from: { moment: remove, plus: 10us }
+    show: [members, leader, disks, voters, newcomer, removed, clients]
+    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    clauses:
+      - en: So we remove e3 first.
+        ko: 그래서 e3부터 제거해요.
+      - en: Now a majority is two of two, and both are running.
+        ko: 이제 과반수는 둘 중 둘이고, 둘 다 돌고 있어요.
+        when: { moment: removed }
+  - stop: { moment: learner-told }
+    from: { moment: learner, plus: 10us }
+    show: [members, leader, disks, voters, newcomer, clients]
+    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    clauses:
+      - en: Now e4 may join.
+        ko: 이제 e4를 추가할 수 있어요.
+      - en: "We add it as a learner: a member without a vote."
+        ko: 투표권이 없는 멤버인 러너(learner)로 넣어요.
+        when: { moment: added }
+    ask:
+      kind: choice
+      at: clients
+      question: { en: When can e4 get its vote?, ko: e4는 언제 투표권을 받을까요? }
+      reveal: { moment: early-told }
+      options:
+        - text: { en: Whenever we ask, ko: 요청하면 언제든지 }
+          if: { path: clients.admin.last.outcome, equals: ok }
+          because:
+            en: It would count, and could not help yet.
+            ko: 수에만 들어가고 아직 도움은 못 돼요.
+        - text: { en: Once it has the data, ko: 데이터를 다 받은 뒤에 }
+          if: { path: clients.admin.last.text, contains: in sync }
+          because: { en: In this run it was not so., ko: 이번 실행에서는 아니었어요. }
+        - text: { en: At the next election, ko: 다음 선거 때 }
+          because:
+            en: An election does not change who counts.
+            ko: 선거로는 투표권이 생기지 않아요.
+  - stop: { moment: early-told }
+    from: { moment: early, plus: 10us }
+    answers: true
+    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    clauses:
+      - en: We ask for its vote at once.
+        ko: 곧바로 투표권을 요청해 봐요.
+      - en: "etcd refuses: e4's disk is still empty."
+        ko: etcd는 거절해요. e4의 디스크가 아직 비어 있거든요.
+        when: { moment: early-told }
+  - stop: { moment: copied, plus: 5ms }
+    from: { moment: start }
+    show: [members, leader, disks, voters, newcomer]
+    fly: [{ type: App, to: e4 }]
+    clauses:
+      - en: We start e4, and it copies the leader's data.
+        ko: e4를 켜면 리더의 데이터를 복사해요.
+      - en: It does not count yet, so nobody waits for it.
+        ko: 아직 수에 들지 않으니 아무도 e4를 기다리지 않아요.
+        when: { moment: copied }
+    noteRef: E5
+  - stop: { moment: promoted, plus: 35ms }
+    from: { moment: promote, plus: 10us }
+    show: [members, leader, disks, voters, newcomer, clients]
+    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    clauses:
+      - en: We ask again, and e4 gets its vote.
+        ko: 다시 요청하자 e4가 투표권을 받아요.
+        when: { moment: promoted }
+      - en: etcd can survive a death again.
+        ko: 이제 다시 셋 중 하나가 죽어도 괜찮아요.
+        when: { moment: promoted }
+    noteRef: E5
+closing:
+  takeaway:
+    en: A dead member still counts, so remove it first. The new one copies first and votes later.
+    ko: 죽은 멤버도 수에 들어가니 먼저 제거해요. 새 멤버는 복사부터 하고 투표는 나중에 해요.
+  note: ""
+  card:
+    en: All this needs a majority. Replace one dead member before a second one dies.
+    ko: 이 모든 일에는 과반수가 필요해요. 하나가 더 죽기 전에 교체하세요.
+  challenge:
+    en: Why not start e3 again, with an empty disk?
+    ko: e3을 빈 디스크로 다시 켜면 안 될까요?
+  because:
+    en: "e3 exits at once: “member … has already been bootstrapped”. The others rely on what it had saved, and that is gone."
+    ko: "e3은 곧바로 종료해요: “member … has already been bootstrapped”. 다른 멤버들이 믿고 있던 e3의 데이터가 사라졌으니까요."
+  deeds:
+    - label: { en: Go back and start e3, ko: 돌아가서 e3 켜기 }
+      at: 8500ms
+      after: 1s
+      rests: true
+      actions: [{ do: restart, target: e3 }]
+focus: etcd/e1
+lanes: [you, client, raft, log, net]
