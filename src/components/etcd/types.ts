@@ -209,7 +209,8 @@ export interface MemberState {
   readonly inbox: readonly Occurrence[];
 }
 
-export type ClusterState = 'new' | 'existing';
+/** `added` is `existing` for an operator who has waited for `member add`, and checks that the id is the new one. */
+export type ClusterState = 'new' | 'existing' | 'added';
 
 export interface Joining {
   /**

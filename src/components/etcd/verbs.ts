@@ -53,7 +53,7 @@ const addMember = verb('addMember', {
   fields: { member: target, learner: v.optional(v.boolean(), false) },
   direct: ({ member, learner }, around) => [
     ...reconfigure(around, { op: 'memberAdd', member, isLearner: learner }),
-    ...tell(member, { type: 'START', clusterState: 'existing' }),
+    ...tell(member, { type: 'START', clusterState: 'added' }),
   ],
   words: {
     en: ({ member, learner }) => `add ${learner ? 'learner ' : ''}${member}`,

@@ -361,7 +361,9 @@ function consider(turn: MemberTurn, membership: Membership, { lineage, since }: 
     return;
   }
   const identity = identityIn(membership, name, lineage, since);
-  if (identity !== null) adopt(turn, identity);
+  // A peer that lags behind still lists the name's earlier owner. In that one's place it would vote without its memory.
+  const isStale = member.clusterState === 'added' && recordOf(membership, name)?.isStarted;
+  if (identity !== null && !isStale) adopt(turn, identity);
   else if (member.joining !== null)
     member.joining = { ...member.joining, refusedBy: membership.id };
 }
@@ -391,6 +393,7 @@ function adopt(turn: MemberTurn, identity: Identity): void {
   const { member } = turn;
   const { joins, peers, name } = member.config;
   member.disk = { ...member.disk, identity };
+  if (member.clusterState === 'added') member.clusterState = 'existing';
   member.joining = joins ? { stage: 'blocked', held: member.joining?.held ?? [] } : null;
   turn.effects.push({ kind: 'cancel', key: 'join' });
   startClock(turn);
