@@ -75,6 +75,7 @@ moments:
   third-told: { when: { event: { type: answer }, after: third } }
   asked: { when: { event: { type: role, where: { to: candidate } }, after: third } }
   elected: { when: { event: { type: role, where: { to: leader } }, after: third } }
+  deposed: { when: { event: { type: role, member: e1, where: { to: follower } }, after: third } }
   fourth-told: { when: { event: { type: answer }, after: fourth } }
 poster: { moment: third, plus: 900ms }
 expect:
@@ -169,9 +170,11 @@ lesson:
         ko: "{silence} 만에 {id}의 기다림이 끝나요."
         when: { moment: asked, plus: -1ms }
     noteRef: E5
-  - stop: { moment: elected }
+  - stop: { moment: deposed }
     show: [members, leader, disks, clients]
-    fly: [{ type: Vote, first: 2 }, { type: VoteResp, to: "{id}", first: 1 }]
+    fly:
+      - { type: Vote, first: 2 }
+      - { type: VoteResp, to: "{id}", first: 1 }
     facts: { id: { memberOf: elected } }
     clauses:
       - en: "{id} is elected instead."
@@ -179,7 +182,7 @@ lesson:
         when: { moment: elected }
       - en: e1 has lost its lead, though nothing died and nothing was cut.
         ko: 죽지도 끊기지도 않았는데 e1은 리더 자리를 잃었어요.
-        when: { moment: elected }
+        when: { moment: deposed }
     noteRef: E5
   - stop: { moment: third-told }
     fly: [{ type: Response }]

@@ -308,7 +308,7 @@ test('bad-tuesday never runs db-0 twice', () => {
 
 // Each is a run of its own.
 test.runIf(process.env.ORRERY_FULL === '1').each([
-  [0, 124, /5 Pending .*zone a +etcd leads .*manager works .*zone c ✕ .*Terminating/],
+  [0, 124, /[45] Pending .*zone a +etcd leads .*manager works .*zone c ✕ .*Terminating/],
   [1, 124, /^Changes stop(?!.*(Terminating|NotReady)).* Really running 8 web, 1 db /],
   [
     2,

@@ -260,15 +260,17 @@ function wordsOf(
 function commandOf(
   { label, outcome, text }: ClientView['operations'][number],
   box: Box,
-  { texts, isLarge }: Surroundings,
+  { texts, isLarge, beside }: Surroundings,
 ): Line[] {
+  // A long error reaches over the member, and the line around it.
+  const above = Math.max(box.height / 2 + (isLarge ? 38 : 24), 1.45 * (beside?.r ?? 0) + 8);
   const answer = outcome === 'waiting' ? '' : outcome === 'ok' ? texts.stage.ok : text;
   const heard = answer.match(/\S.{0,39}(?= |$)|\S+/g) ?? [''];
   return [label, ...heard].map((line, i) => ({
     text: line,
     tone: i === 0 ? 'typed' : 'heard',
     x: box.x + box.width / 2,
-    y: box.y - box.height / 2 - (isLarge ? 38 : 24) - (heard.length - i) * (isLarge ? 24 : 18),
+    y: box.y - above - (heard.length - i) * (isLarge ? 24 : 18),
     anchor: 'end',
   }));
 }
