@@ -22,25 +22,25 @@ cluster:
     latency: { min: 10ms, max: 15ms }
     clientLatency: 2ms
   clients:
-    - name: admin
+    - name: we
       title: { en: we, ko: 우리 }
 timeline:
   # Whoever wins the first election hands over to e1, so that the lesson is the same for every seed.
   - { when: { leader: { members: any, known: majority } }, name: hand-over, do: transfer, to: e1 }
-  - { at: 5s, do: put, client: admin, member: e1, key: x, value: 1 }
+  - { at: 5s, do: put, client: we, member: e1, key: x, value: 1 }
   # etcd accepts no newcomer until its members have been connected for five seconds.
   - { at: 8s, name: lose, do: wipe, target: e3 }
-  - { at: 10s, name: add, do: etcdctl, client: admin, member: e1, command: member add e4 }
-  - { at: 11s, name: remove, do: etcdctl, client: admin, member: e1, command: member remove e3 }
+  - { at: 10s, name: add, do: etcdctl, client: we, member: e1, command: member add e4 }
+  - { at: 11s, name: remove, do: etcdctl, client: we, member: e1, command: member remove e3 }
   - at: 12s
     name: learner
     do: etcdctl
-    client: admin
+    client: we
     member: e1
     command: member add e4 --learner
-  - { at: 13s, name: early, do: etcdctl, client: admin, member: e1, command: member promote e4 }
+  - { at: 13s, name: early, do: etcdctl, client: we, member: e1, command: member promote e4 }
   - { at: 14s, name: start, do: startMember, target: e4 }
-  - { at: 16s, name: promote, do: etcdctl, client: admin, member: e1, command: member promote e4 }
+  - { at: 16s, name: promote, do: etcdctl, client: we, member: e1, command: member promote e4 }
 moments:
   add-told: { when: { event: { type: answer }, after: add } }
   removed: { when: { event: { type: config, member: e1 }, after: remove } }
@@ -52,11 +52,11 @@ moments:
   promoted: { when: { event: { type: config, member: e4 }, after: promote } }
 poster: { moment: copied, plus: 100ms }
 expect:
-  - { at: { moment: add-told }, path: clients.admin.last.text, contains: unhealthy cluster }
+  - { at: { moment: add-told }, path: clients.we.last.text, contains: unhealthy cluster }
   - { at: { moment: add-told }, path: etcd.voters, equals: 3 }
   - { at: { moment: remove-told }, path: etcd.voters, equals: 2 }
-  - { at: { moment: learner-told }, path: clients.admin.last.outcome, equals: ok }
-  - { at: { moment: early-told }, path: clients.admin.last.text, contains: in sync with leader }
+  - { at: { moment: learner-told }, path: clients.we.last.outcome, equals: ok }
+  - { at: { moment: early-told }, path: clients.we.last.text, contains: in sync with leader }
   - { at: { moment: promote }, path: etcd.voters, equals: 2 }
   - { at: { moment: promote }, path: etcd.members.e4.keys.x, equals: "1" }
   - { path: etcd.voters, equals: 3 }
@@ -86,10 +86,10 @@ lesson:
   - stop: { moment: add, plus: 1ms }
     from: { moment: add, plus: 10us }
     show: [members, leader, disks, voters, newcomer, clients]
-    fly: [{ type: Request, from: admin }]
+    fly: [{ type: Request, from: we }]
     clauses:
-      - en: We have a new machine, e4, and ask etcd to add it.
-        ko: 새 머신 e4를 준비하고 etcd에 추가해 달라고 해요.
+      - en: We ask etcd to add a new machine, e4. It is not started yet.
+        ko: 아직 켜지 않은 새 머신 e4를 추가해 달라고 해요.
     ask:
       kind: choice
       at: clients
@@ -102,7 +102,7 @@ lesson:
             en: Not while a member is dead.
             ko: 죽은 멤버가 있는 동안에는 안 돼요.
         - text: { en: It puts e4 in e3's place, ko: e3 자리에 e4를 넣어요 }
-          if: { path: clients.admin.last.outcome, equals: ok }
+          if: { path: clients.we.last.outcome, equals: ok }
           because:
             en: etcd cannot know that e3 is gone for good.
             ko: etcd는 e3이 영영 사라졌는지 알 수 없어요.
@@ -111,19 +111,19 @@ lesson:
   - stop: { moment: add-told }
     answers: true
     show: [members, leader, disks, voters, newcomer, supposed, clients]
-    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
       - en: etcd refuses.
         ko: etcd는 거절해요.
         when: { moment: add-told }
-      - en: Four would need three for a majority, and only two are running.
-        ko: 넷이 되면 과반수는 셋인데, 돌고 있는 멤버는 둘뿐이에요.
+      - en: Four would need three. If e4 failed to start, all would stop.
+        ko: 넷이면 과반수는 셋이라, e4가 안 켜지면 다 멈춰요.
         when: { moment: add-told }
     noteRef: E5
   - stop: { moment: remove-told }
     from: { moment: remove, plus: 10us }
     show: [members, leader, disks, voters, newcomer, removed, clients]
-    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
       - en: So we remove e3 first.
         ko: 그래서 e3부터 제거해요.
@@ -133,7 +133,7 @@ lesson:
   - stop: { moment: learner-told }
     from: { moment: learner, plus: 10us }
     show: [members, leader, disks, voters, newcomer, clients]
-    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
       - en: Now e4 may join.
         ko: 이제 e4를 추가할 수 있어요.
@@ -147,12 +147,12 @@ lesson:
       reveal: { moment: early-told }
       options:
         - text: { en: Whenever we ask, ko: 요청하면 언제든지 }
-          if: { path: clients.admin.last.outcome, equals: ok }
+          if: { path: clients.we.last.outcome, equals: ok }
           because:
-            en: It would count, and could not help yet.
-            ko: 수에만 들어가고 아직 도움은 못 돼요.
+            en: Without the data it would hold writes up.
+            ko: 데이터가 없으면 쓰기를 붙잡게 돼요.
         - text: { en: Once it has the data, ko: 데이터를 다 받은 뒤에 }
-          if: { path: clients.admin.last.text, contains: in sync }
+          if: { path: clients.we.last.text, contains: in sync }
           because: { en: In this run it was not so., ko: 이번 실행에서는 아니었어요. }
         - text: { en: At the next election, ko: 다음 선거 때 }
           because:
@@ -161,10 +161,10 @@ lesson:
   - stop: { moment: early-told }
     from: { moment: early, plus: 10us }
     answers: true
-    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
-      - en: We ask for its vote at once.
-        ko: 곧바로 투표권을 요청해 봐요.
+      - en: We try to give it a vote at once.
+        ko: 곧바로 투표권을 줘 봐요.
       - en: "etcd refuses: e4's disk is still empty."
         ko: etcd는 거절해요. e4의 디스크가 아직 비어 있거든요.
         when: { moment: early-told }
@@ -182,7 +182,7 @@ lesson:
   - stop: { moment: promoted, plus: 35ms }
     from: { moment: promote, plus: 10us }
     show: [members, leader, disks, voters, newcomer, clients]
-    fly: [{ type: Request, from: admin }, { type: Response, to: admin }]
+    fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
       - en: We ask again, and e4 gets its vote.
         ko: 다시 요청하자 e4가 투표권을 받아요.
@@ -203,8 +203,8 @@ closing:
     en: Why not start e3 again, with an empty disk?
     ko: e3을 빈 디스크로 다시 켜면 안 될까요?
   because:
-    en: "e3 exits at once: “member … has already been bootstrapped”. The others rely on what it had saved, and that is gone."
-    ko: "e3은 곧바로 종료해요: “member … has already been bootstrapped”. 다른 멤버들이 믿고 있던 e3의 데이터가 사라졌으니까요."
+    en: "e3 exits at once: etcd knows it as a member that has run before. The others count on its votes and on x=1 being there, and it has forgotten both. Only a new member may begin empty."
+    ko: "e3은 곧바로 종료해요. etcd는 e3을 이미 돌던 멤버로 알거든요. 다른 멤버들은 e3의 표와 x=1을 믿는데 e3은 둘 다 잊었어요. 빈 채로 시작할 수 있는 건 새 멤버뿐이에요."
   deeds:
     - label: { en: Go back and start e3, ko: 돌아가서 e3 켜기 }
       at: 8500ms

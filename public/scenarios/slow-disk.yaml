@@ -73,7 +73,7 @@ moments:
   third-begun: { when: { event: { type: append, member: e1 }, after: third } }
   third-saved: { when: { event: { type: answered, member: e1 }, after: third } }
   third-told: { when: { event: { type: answer }, after: third } }
-  asked: { when: { event: { type: role, where: { to: candidate } }, after: third } }
+  asked: { when: { event: { type: role, where: { to: precandidate } }, after: third } }
   elected: { when: { event: { type: role, where: { to: leader } }, after: third } }
   deposed: { when: { event: { type: role, member: e1, where: { to: follower } }, after: third } }
   fourth-told: { when: { event: { type: answer }, after: fourth } }
@@ -127,7 +127,7 @@ lesson:
     clauses:
       - en: Now e1's disk needs {disk} for a write.
         ko: 이제 e1의 디스크는 저장에 {disk} 걸려요.
-      - en: The followers wait that long; only the “ok” is late.
+      - en: The followers have more patience than that; only the “ok” is late.
         ko: 그 정도는 팔로워가 기다려 줘요. “ok”만 늦어져요.
         when: { moment: second-told }
   - stop: { moment: third-begun, plus: 20ms }
@@ -188,8 +188,8 @@ lesson:
     fly: [{ type: Response }]
     wait: 1800ms
     clauses:
-      - en: At last e1 has saved x=3 and says “ok”.
-        ko: 마침내 e1도 x=3을 저장하고 “ok”를 보내요.
+      - en: At last e1 says “ok”, since a majority has x=3.
+        ko: 마침내 e1이 “ok”를 보내요. 과반수에 x=3이 있으니까요.
         when: { moment: third-told }
       - en: It is a follower now.
         ko: 이제 e1은 팔로워예요.
@@ -234,17 +234,15 @@ closing:
     en: "Kubernetes saves every change in etcd. With a disk this slow, etcd logs `slow fdatasync`."
     ko: "쿠버네티스의 모든 변경이 etcd에 저장돼요. 디스크가 이만큼 느리면 로그에 `slow fdatasync`가 찍혀요."
   challenge:
-    en: Slow {id}'s disk too, and write. Who leads then?
-    ko: "{id}도 느리게 하고 써 보세요. 누가 리더일까요?"
+    en: Give e1 a fast disk again. Does it get its lead back?
+    ko: e1에 다시 빠른 디스크를 주세요. 리더 자리를 되찾을까요?
   because:
-    en: Nobody. Votes are saved on disk, too. Now every majority has a slow disk, and its vote comes too late.
-    ko: 아무도 아니에요. 표도 디스크에 저장해야 해요. 어느 과반수에나 느린 디스크가 있어서 표가 너무 늦게 와요.
+    en: No. As long as {id}'s heartbeats come, nobody's wait ends, and there is no election.
+    ko: 아니요. {id}의 하트비트가 오는 한 누구의 기다림도 끝나지 않아서 선거가 없어요.
   deeds:
-    - label: { en: Slow it and write, ko: 느리게 하고 쓰기 }
-      after: 6s
-      actions:
-        - { do: slow, target: leader, disk: 3s }
-        - { do: put, client: writer, member: leader, key: x, value: 5 }
+    - label: { en: Make e1’s disk fast, ko: e1 디스크 빠르게 }
+      after: 4s
+      actions: [{ do: slow, target: e1 }]
   facts: { id: { memberOf: elected } }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

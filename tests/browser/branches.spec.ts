@@ -261,6 +261,8 @@ test.describe('acting on the cluster', () => {
   });
 
   test('adds a learner, promotes it and removes it', async ({ page }) => {
+    // Sooner etcd refuses: its members have not been connected for long enough.
+    await later(page, 5_000_000);
     await sheetDeed(page, 'Members', 'Add learner e6');
     await later(page, 200_000);
     expect((await member(page, 'e6'))?.membership).toBe('learner');

@@ -68,6 +68,7 @@ test('an image that is taken to exist raises no alarm', async ({ page }) => {
 
 test('home leads to the example', async ({ page }) => {
   await open(page, '#/?lang=en');
+  await page.getByText('Examples').click();
   const link = await page.getByRole('link', { name: 'Stuck workloads' }).getAttribute('href');
   await open(page, `${link}?t=4s&of=statefulset/default/db`);
   await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');

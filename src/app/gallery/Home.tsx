@@ -2,6 +2,7 @@ import './home.css';
 import { useEffect, useState } from 'react';
 import { PENDING } from '../../store/place';
 import { changeView } from '../../store/store';
+import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useLayout } from '../../ui/pageLayout';
 import { Notice } from '../shell/Notice';
@@ -122,17 +123,29 @@ function Jumps({
   const say = useHomeSay();
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
+  const [isOpen, setOpen] = useState(false);
   return (
     <footer className="home-jumps">
       <span>{say('jump.label')}</span>
       <a className="btn" href={PENDING.link}>
         {PENDING.title[lang]}
       </a>
-      {examples.map(({ id, title, summary }) => (
-        <a key={id} className="btn" href={`#/s/${id}`} title={summary[lang]}>
-          {title[lang]}
-        </a>
-      ))}
+      <Menu
+        label={say('jump.examples')}
+        title={say('jump.examplesAre')}
+        isOpen={isOpen}
+        onOpen={setOpen}
+      >
+        <ul className="home-examples">
+          {examples.map(({ id, title, summary }) => (
+            <li key={id}>
+              <a href={`#/s/${id}`}>
+                {title[lang]} <small>{summary[lang]}</small>
+              </a>
+            </li>
+          ))}
+        </ul>
+      </Menu>
       <button
         type="button"
         className="btn"

@@ -131,6 +131,7 @@ function describeWatch({
   events,
 }: WatchResponseBody): Described {
   if (closed === true) return say('client', 'error', 'connection closed');
+  if (canceled?.compactRevision === 0) return say('client', 'error', 'watch canceled, no leader');
   if (canceled !== undefined)
     return say('client', 'error', `watch canceled, compacted at ${canceled.compactRevision}`);
   if (created === true) return say('client', 'response', `watch created at revision ${revision}`);

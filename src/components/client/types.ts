@@ -114,6 +114,8 @@ export interface ClientWatch {
   readonly to: EntityId;
   /** The members at which it may go on. */
   readonly members: readonly string[];
+  /** Nobody has named them: they are all founders. */
+  readonly isRoaming?: boolean;
   /** The command that waits for its first change. */
   readonly command?: number;
   /** Name of the present stream; another connection is another one. */

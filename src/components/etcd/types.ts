@@ -298,6 +298,7 @@ export type MemberBody =
   | { readonly type: 'CLOSED'; readonly peer: string }
   | { readonly type: 'DISCOVER'; readonly left: number }
   | { readonly type: 'PUBLISH' }
+  | { readonly type: 'LEADERLESS' }
   | { readonly type: 'COMPACTOR' }
   | { readonly type: 'WIPE' }
   | { readonly type: 'START'; readonly clusterState?: ClusterState; readonly force?: boolean }

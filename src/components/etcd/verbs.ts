@@ -140,21 +140,22 @@ const compact = verb('compact', {
   label: (action) => `compact ${action.target}`,
   words: {
     en: ({ target: whom, index }) =>
-      `snapshot of ${the(whom)}${index === null ? '' : ` at ${index}`}`,
-    ko: ({ target: whom, index }) => `${nameKo(whom)} 스냅숏${index === null ? '' : ` ${index}`}`,
+      `shorten the log of ${the(whom)}${index === null ? '' : ` to ${index}`}`,
+    ko: ({ target: whom, index }) =>
+      `${nameKo(whom)} 로그 줄이기${index === null ? '' : ` ${index}`}`,
   },
   offers: (scene) =>
     forMembers(scene, {
       name: 'snapshot',
       id: 'compact',
-      label: { en: 'Snapshot', ko: '스냅숏' },
+      label: { en: 'Shorten log', ko: '로그 줄이기' },
       line: (name) => ({
         en: `Snapshot and compact the log of ${name}`,
         ko: `${name} 스냅숏, 로그 컴팩션`,
       }),
       does: (name) => ({
-        en: `${name} writes what it has applied into a snapshot and shortens its log`,
-        ko: `${withParticle(name, '이/가')} 적용한 것을 스냅숏으로 쓰고 로그를 줄여요`,
+        en: `${name} writes what it has applied into a snapshot and shortens its log. That is no backup`,
+        ko: `${withParticle(name, '이/가')} 적용한 것을 스냅숏으로 쓰고 로그를 줄여요. 백업은 아니에요`,
       }),
       find: 'compact',
       can: ({ name, status, applied, snapshot }) =>

@@ -67,7 +67,7 @@ describe('a deed in words', () => {
       'add learner e6',
       'remove e6',
       'promote e6',
-      'snapshot of e1',
+      'shorten the log of e1',
       'preVote off',
       'let each client send once in 50 ms',
       'ask etcd for serializable reads',

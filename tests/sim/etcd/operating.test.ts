@@ -339,6 +339,31 @@ describe('a client', () => {
     expect(texts).toEqual(['OK', 'OK', '3']);
   });
 
+  test('that watches is sent away by a member without a leader, but not over an election', () => {
+    const watches = (timeline: object[][]) =>
+      play(13, [ctl(4, 'watch a', 'e2'), ...timeline, ctl(12, 'watch a', 'e2')]).outcome.clients.c1
+        ?.watches;
+    const ended = { state: 'canceled', error: 'etcdserver: no leader' };
+    expect(watches([on(6, 'crash', 'e1', 'e3')])).toMatchObject({ 1: ended, 2: ended });
+    expect(watches([death])).toMatchObject({ 1: { state: 'open' }, 2: { state: 'open' } });
+  });
+
+  test.each([
+    ['get a --user ann:pw', DEADLINE, 7],
+    ['get a --user ann:pw --dial-timeout=3s', DEADLINE, 8],
+    ['put a', 'put command needs 1 argument and input from stdin or 2 arguments', 5],
+  ])('ends %s at a dead member with "%s" at %d s', (line, text, seconds) => {
+    expect(play(11, [on(4, 'crash', 'e3'), ctl(5, line, 'e3')]).told).toMatchObject([
+      { text, at: seconds },
+    ]);
+  });
+
+  test('hears that the lease which it keeps alive is gone', () => {
+    expect(play(5, [ctl(4, 'lease keep-alive 1234')]).texts).toEqual([
+      'lease 0000000000001234 expired or revoked.',
+    ]);
+  });
+
   test('asks each endpoint how it is', () => {
     const { texts } = play(16, [
       on(4, 'crash', 'e3'),
@@ -457,6 +482,7 @@ describe('automatic compaction', () => {
 
 test.each([
   ['get a --endpoints=e1,e9', 'there is no member e9'],
+  ['--cacert=ca.crt member list', 'etcdctl has --cacert, the model has not'],
   ['get a -w yaml', 'unsupported output format'],
   ['member add E4', 'no member can be called E4'],
   ['member add e4 --peer-urls=http://10.0.0.4:2380', 'the machine of e4 is called e4 here'],

@@ -50,8 +50,9 @@ export function runCommand(
     return;
   }
   if (call.does === 'request' && call.kv.op === 'watch') {
-    const members = call.endpoints.length > 0 ? hosts : client.members;
-    openWatch(turn, { request: call.kv, to: first, members });
+    const isRoaming = call.endpoints.length === 0;
+    const request = { ...call.kv, needsLeader: true };
+    openWatch(turn, { request, to: first, members: isRoaming ? client.members : hosts, isRoaming });
     return;
   }
   const [number, label] = [nextNumber(turn), labelOfCall(call)];
@@ -179,8 +180,10 @@ function begin(turn: ClientTurn, before: Command, asks: readonly Ask[], isAfresh
   const asked = asks.map((ask, i) => questionOf(turn, before, ask, i));
   keep(turn, { ...before, step: 'ask', asked, deadline, sent: sent + asks.length });
   for (const { id } of asked) put(turn, id);
-  if (deadline !== null)
-    wake(turn, `giveup/${number}`, Math.max(0, deadline - now), { type: 'GIVE_UP', number });
+  const isLogin = asks[0]?.kv.op === 'authLogin' && (timeout !== null || isLasting(before.call));
+  const left = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
+  if (left === null) turn.effects.push(cancel(`giveup/${number}`));
+  else wake(turn, `giveup/${number}`, left, { type: 'GIVE_UP', number });
 }
 
 /** The command with the question of this id, if that is still open. */

@@ -1,9 +1,10 @@
 import type { WatchResponseBody } from '../../etcd/kv/types';
+import { hex } from '../../etcd/kv/words';
 import { memberId, memberName } from '../../etcd/members';
-import { COMPACTED } from '../../etcd/sim/errors';
+import { COMPACTED, NO_LEADER } from '../../etcd/sim/errors';
 import type { ResponseBody } from '../../etcd/types';
 import type { ClientTurn, ClientWatch, KeepAlive } from '../types';
-import { cancel, nextNumber, sendLocal, wake } from './waiting';
+import { begun, cancel, finish, nextNumber, sendLocal, wake } from './waiting';
 
 /** What goes on at a client beside requests that are answered once: watches, and leases that it keeps alive. */
 
@@ -18,7 +19,7 @@ const BACKOFF = 100_000;
 
 export function openWatch(
   turn: ClientTurn,
-  given: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command'>,
+  given: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command' | 'isRoaming'>,
 ): void {
   const number = nextNumber(turn);
   const watch: ClientWatch = {
@@ -47,7 +48,10 @@ export function hearWatch(turn: ClientTurn, body: WatchResponseBody): number | u
   const watch = turn.client.watches.find(({ stream }) => stream === body.id);
   // A connection keeps its order; what arrives twice was sent twice by the network.
   if (watch === undefined || watch.state === 'canceled' || body.seq <= watch.heard) return;
-  if (body.closed === true) {
+  const isLeaderless = body.canceled?.compactRevision === 0;
+  // A member that was not named stands in for the one that was, until that is back.
+  const isStandIn = isLeaderless && watch.isRoaming && watch.heard === 0 && watch.revision > 0;
+  if (body.closed === true || isStandIn) {
     replace(turn, { ...watch, state: 'opening', heard: Number.MAX_SAFE_INTEGER });
     ping(turn, watch, BACKOFF, true);
   } else if (body.seq > watch.heard + 1) reopen(turn, watch);
@@ -56,7 +60,8 @@ export function hearWatch(turn: ClientTurn, body: WatchResponseBody): number | u
     return watch.command;
   } else if (body.canceled !== undefined) {
     turn.effects.push(cancel(`ping/${watch.number}`));
-    note(turn, replace(turn, { ...watch, state: 'canceled', error: COMPACTED.message }), body);
+    const error = isLeaderless ? NO_LEADER : COMPACTED.message;
+    note(turn, replace(turn, { ...watch, state: 'canceled', error }), body);
   } else hearChanges(turn, watch, body);
   return;
 }
@@ -173,7 +178,17 @@ export function hearKeepAlive(turn: ClientTurn, { response }: ResponseBody): num
     ({ lease, request }) => lease === response.id && request !== '',
   );
   if (one === undefined) return;
-  if (response.ttl <= 0) return drop(turn, one);
+  if (response.ttl <= 0) {
+    if (one.session === undefined) {
+      const said = begun(turn, {
+        number: nextNumber(turn),
+        label: `lease keep-alive ${hex(one.lease)}`,
+        to: event.from,
+      });
+      finish(turn, said, 'ok', `lease ${hex(one.lease).padStart(16, '0')} expired or revoked.`);
+    }
+    return drop(turn, one);
+  }
   const ttl = response.ttl * 1_000_000;
   const session = one.session && { session: { ...one.session, until: event.at + ttl } };
   client.keepAlives = client.keepAlives.map((each) =>

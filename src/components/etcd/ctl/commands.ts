@@ -85,6 +85,7 @@ const put: CtlVerb = {
     if (isProblem(lease)) return lease;
     return {
       does: 'request',
+      ...(args.length === 1 && flags['ignore-value'] !== true && { lacksValue: true }),
       kv: {
         op: 'put',
         key,

@@ -29,7 +29,7 @@ export interface Ask {
 }
 
 export type Step =
-  /** All at once. `isAfresh`: with a --command-timeout of its own. */
+  /** All at once. `isAfresh`: with a --command-timeout of its own. A login has --dial-timeout. */
   | { readonly step: 'ask'; readonly asks: readonly Ask[]; readonly isAfresh?: true }
   | {
       readonly step: 'restore';
@@ -137,6 +137,7 @@ function* run(call: CtlCall, shell: Shell): Program {
   const context = { ...anonymous, ...(yield* logIn(call, anonymous)) };
   switch (call.does) {
     case 'request':
+      if (call.lacksValue) fail('put command needs 1 argument and input from stdin or 2 arguments');
       return yield* request(call.kv, { ...context, valueOnly: call.valueOnly });
     case 'status':
     case 'health':
@@ -237,10 +238,11 @@ function* leaderAmong(context: Context): Program<string> {
 
 /** --cluster: the addresses of all who have told one. */
 function* everyMember(context: Context): Program<string[]> {
-  const { response } = yield* ask(
+  const { response, ok, error } = yield* attempt(
     { op: 'members', isLinearizable: context.release !== '3.4' },
     context,
   );
+  if (!ok) fail(`failed to fetch endpoints from etcd cluster member list: ${error}`);
   const members = Object.entries(response?.op === 'members' ? response.members : {});
   return members.filter(([, { isStarted }]) => isStarted).map(([name]) => clientUrl(name));
 }

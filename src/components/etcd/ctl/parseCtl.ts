@@ -69,6 +69,16 @@ export function refusalOfCtl(command: string, members: readonly string[]): Refus
 
 function parseWords(words: readonly string[]): CtlDeed | CtlProblem {
   if (words.length === 0) return problem('nothing to do', 'write for instance get foo');
+  const [real] = [words.join(' '), ...words.filter((word) => word.startsWith('--'))].flatMap(
+    (text) => LEFT_OUT.exec(text)?.[0] ?? [],
+  );
+  if (real !== undefined)
+    return problem(
+      `etcdctl has ${real}, the model has not`,
+      real.startsWith('--')
+        ? 'leave it out'
+        : `there is ${CTL_VERBS.map(({ name }) => name).join(', ')}`,
+    );
   const verb = verbOf(words);
   if (verb === undefined) return unknown(words);
   const given = argsOf(verb, words.slice(verb.name.split(' ').length));
@@ -121,7 +131,19 @@ function unknown(words: readonly string[]): CtlProblem {
 }
 
 /** Flags that every command of etcdctl knows, wherever they stand; all take a value. */
-const GLOBAL = ['--user', '--password', '--endpoints', '--write-out', '-w', '--command-timeout'];
+const GLOBAL = [
+  '--user',
+  '--password',
+  '--endpoints',
+  '--write-out',
+  '-w',
+  '--command-timeout',
+  '--dial-timeout',
+];
+
+/** Real, and not modelled. */
+const LEFT_OUT =
+  /^(version|check|make-mirror|migrate|endpoint hashkv|member update|user passwd|--(cacert|cert|key|insecure-[a-z-]+|hex|debug|keepalive-[a-z]+|discovery-srv|no-password|new-user-password|detail))(?![\w-])/;
 
 /** Takes them out of a line (etcdctl global.go). */
 function takeGlobals(line: readonly string[]) {
@@ -145,16 +167,26 @@ function takeGlobals(line: readonly string[]) {
   const format = FORMATS.find((name) => name === (given['--write-out'] ?? 'simple'));
   if (format === undefined)
     return problem('unsupported output format', `write one of ${FORMATS.join(', ')}`);
-  const timeout = timeoutOf(given['--command-timeout']);
-  return isProblem(timeout) ? timeout : { words, user, endpoints, format, timeout };
+  const timeout = timeoutOf(given, '--command-timeout');
+  if (isProblem(timeout)) return timeout;
+  const dialTimeout = timeoutOf(given, '--dial-timeout') ?? DIAL_TIMEOUT;
+  return isProblem(dialTimeout)
+    ? dialTimeout
+    : { words, user, endpoints, format, timeout, dialTimeout };
 }
 
-function timeoutOf(text: string | undefined): number | null | CtlProblem {
+const DIAL_TIMEOUT = 2_000_000;
+
+function timeoutOf(
+  given: Readonly<Record<string, string>>,
+  flag: string,
+): number | null | CtlProblem {
+  const text = given[flag];
   if (text === undefined) return null;
   const [, count, unit] = /^([1-9]\d{0,5})(ms|s|m)$/.exec(text) ?? [];
   if (count === undefined)
     return problem(
-      `invalid argument "${text}" for "--command-timeout" flag`,
+      `invalid argument "${text}" for "${flag}" flag`,
       'write for instance 500ms, 30s or 2m',
     );
   return Number(count) * (unit === 'ms' ? 1_000 : unit === 's' ? 1_000_000 : 60_000_000);

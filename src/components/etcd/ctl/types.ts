@@ -12,7 +12,12 @@ export interface CtlUser {
 
 /** What a command does; `dialogues.ts` says how. */
 export type CtlDeed =
-  | { readonly does: 'request'; readonly kv: KvRequest | LocalRequest; readonly valueOnly?: true }
+  | {
+      readonly does: 'request';
+      readonly kv: KvRequest | LocalRequest;
+      readonly valueOnly?: true /** A put whose value would come from standard input. */;
+      readonly lacksValue?: true;
+    }
   /** Renews a lease again and again, each third of its time (clientv3 lease.go). */
   | { readonly does: 'keepAlive'; readonly id: number }
   /** At every endpoint; `isCluster` = at every member. */
@@ -49,6 +54,8 @@ export type CtlCall = CtlDeed & {
   readonly format: Format;
   /** --command-timeout in microseconds; null = not given. */
   readonly timeout: number | null;
+  /** --dial-timeout in microseconds. */
+  readonly dialTimeout: number;
 };
 
 /** The member behind an address: `e1`, `e1:2379`, `https://e1:2379`. */

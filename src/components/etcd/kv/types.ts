@@ -151,7 +151,8 @@ export type LocalRequest =
   | { readonly op: 'status' }
   | { readonly op: 'members'; readonly isLinearizable: boolean }
   | { readonly op: 'defrag' }
-  | ({ readonly op: 'watch'; readonly startRev: number } & WatchFilter)
+  | ({ readonly op: 'watch'; readonly startRev: number } & WatchFilter &
+      Pick<Watcher, 'needsLeader'>)
   | { readonly op: 'watchCancel'; readonly id: string }
   | { readonly op: 'watchProgress'; readonly id: string };
 
@@ -249,6 +250,8 @@ export interface Watcher extends WatchFilter {
   readonly client: EntityId;
   /** It wants nothing before this revision; what lies between this and what the member has told everybody it has heard. */
   readonly from: number;
+  /** It would rather end than hear nothing (clientv3 WithRequireLeader). */
+  readonly needsLeader?: boolean | undefined;
   /** Messages sent so far. */
   readonly sent: number;
 }
@@ -262,7 +265,7 @@ export interface WatchResponseBody {
   /** Of the member's store when it was sent. */
   readonly revision: number;
   readonly created?: true;
-  /** Ended by the server; with the revision before which everything is compacted. */
+  /** Ended by the server; with the revision before which everything is compacted, 0 = for want of a leader. */
   readonly canceled?: { readonly compactRevision: number };
   /** The process has gone: whoever watched has to open another one. */
   readonly closed?: true;

@@ -12,9 +12,13 @@ export function openWatch(
   request: Extract<LocalRequest, { op: 'watch' }>,
 ): void {
   const { store } = turn.member;
-  const { key, end, filters, prevKv, startRev } = request;
+  const { key, end, filters, prevKv, startRev, needsLeader } = request;
   const from = startRev > 0 ? startRev : store.revision + 1;
-  const fresh: Watcher = { id, client, key, end, filters, prevKv, from, sent: 0 };
+  const fresh: Watcher = { id, client, key, end, filters, prevKv, from, sent: 0, needsLeader };
+  if (needsLeader && turn.member.raft.lead === null) {
+    tell(turn, fresh, LEADERLESS);
+    return;
+  }
   const created = tell(turn, fresh, { created: true, events: [] });
   // Whoever starts before what was compacted is told where it could start (mvcc watcher_group.go, choose).
   if (startRev > 0 && startRev < store.compacted) {
@@ -25,6 +29,31 @@ export function openWatch(
   const past = heardOf(store, changesFrom(store, from), created);
   const caughtUp = past.length > 0 ? tell(turn, created, { events: past }) : created;
   turn.member.watchers = [...turn.member.watchers, caughtUp];
+}
+
+const LEADERLESS = { canceled: { compactRevision: 0 }, events: [] };
+
+/** The server looks once an election timeout, and the third time without a leader is one too many (v3rpc, monitorLeader). */
+const LOOKS = 3;
+
+/** The leader that it knows has changed. */
+export function monitorLeader(turn: MemberTurn): void {
+  const { watchers, raft, config } = turn.member;
+  if (!watchers.some(({ needsLeader }) => needsLeader)) return;
+  const election = config.raft.electionTick * config.tick;
+  const after = LOOKS * election - (turn.now % election);
+  turn.effects.push(
+    raft.lead === null
+      ? { kind: 'timer', key: 'leaderless', after, body: { type: 'LEADERLESS' } }
+      : { kind: 'cancel', key: 'leaderless' },
+  );
+}
+
+export function endLeaderless(turn: MemberTurn): void {
+  const { watchers, raft } = turn.member;
+  if (raft.lead !== null) return;
+  for (const watcher of watchers) if (watcher.needsLeader) tell(turn, watcher, LEADERLESS);
+  turn.member.watchers = watchers.filter(({ needsLeader }) => !needsLeader);
 }
 
 export function closeWatch(turn: MemberTurn, id: string): void {

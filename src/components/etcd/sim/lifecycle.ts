@@ -210,6 +210,7 @@ const TIMERS = [
   'defrag',
   'join',
   'compactor',
+  'leaderless',
 ];
 
 /** Whether etcdctl has asked, which learns of connections that fail; other clients notice only the silence. */

@@ -1,7 +1,7 @@
 import { addCause } from '../../../kernel/effects';
 import type { Body, Component, Effect, EntityId, Occurrence } from '../../../kernel/types';
 import { answerForward, checkLeases, demote, hearLeader, lead } from '../kv/leases';
-import { refuseWatch } from '../kv/watch';
+import { endLeaderless, monitorLeader, refuseWatch } from '../kv/watch';
 import { elapse } from '../raft/campaign';
 import type { RaftOptions } from '../raft/types';
 import type { MemberBody, MemberState, MemberTurn, RuleName, Stamped } from '../types';
@@ -86,6 +86,7 @@ const HANDLERS: Handlers = {
   COMPACTOR: compactWhenDue,
   DISCOVER: (turn, { left }) => discover(turn, left),
   PUBLISH: publishAgain,
+  LEADERLESS: endLeaderless,
   CLOSED: (turn, { peer }) => disconnect(turn, peer),
   REACHABLE: (turn, { peer }) => dial(turn, [nameIn(peer)]),
   WIPE: wipe,
@@ -185,6 +186,7 @@ function giveSnapshotUp(turn: MemberTurn, peer: string): void {
 function followLeader(turn: MemberTurn, before: string | null): void {
   const { raft, config } = turn.member;
   if (raft.lead === before) return;
+  monitorLeader(turn);
   if (raft.lead !== config.name) demote(turn);
   if (raft.lead === null) return;
   if (raft.lead === config.name) {
