@@ -262,19 +262,19 @@ test.describe('acting on the cluster', () => {
 
   test('adds a learner, promotes it and removes it', async ({ page }) => {
     // Sooner etcd refuses: its members have not been connected for long enough.
-    await later(page, 5_000_000);
-    await sheetDeed(page, 'Members', 'Add learner e6');
+    await open(page, '#/s/disaster?lang=en&t=25s&f=etcd/e2');
+    await sheetDeed(page, 'Members', 'Add learner e4');
     await later(page, 200_000);
-    expect((await member(page, 'e6'))?.membership).toBe('learner');
-    await sheetDeed(page, 'Members', 'Promote e6');
+    expect((await member(page, 'e4'))?.membership).toBe('learner');
+    await sheetDeed(page, 'Members', 'Promote e4');
     await later(page, 200_000);
-    expect((await member(page, 'e6'))?.membership).toBe('voter');
-    await sheetDeed(page, 'Members', 'Remove e6');
+    expect((await member(page, 'e4'))?.membership).toBe('voter');
+    await sheetDeed(page, 'Members', 'Remove e4');
     await later(page, 200_000);
-    expect((await member(page, 'e2'))?.progress).toHaveLength(4);
+    expect((await member(page, 'e2'))?.progress).toHaveLength(2);
     await sheet(page, 'Members');
-    await expect(page.locator('.member-rows li')).toHaveCount(5);
-    await expect(page.getByRole('button', { name: 'Add voter e7' })).toBeVisible();
+    await expect(page.locator('.member-rows li')).toHaveCount(3);
+    await expect(page.getByRole('button', { name: 'Add voter e5' })).toBeVisible();
   });
 
   test('switches a rule off, which lights the lamp, and on again', async ({ page }) => {
