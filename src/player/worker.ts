@@ -55,9 +55,9 @@ function reply(message: Reply): void {
 /** Fetches what other runs than this one need, so that they can be played without a network. */
 async function fetchAhead(): Promise<void> {
   await Promise.allSettled([
-    // Each as for a run with etcdctl and a request's body in YAML, whose readers come on demand.
+    // Each as for a run with a console and a request's body in YAML, whose readers come on demand.
     ...COMPONENTS.map(async ({ part }) =>
-      (await part()).prepare?.(['application/yaml', 'etcdctl']),
+      (await part()).prepare?.(['application/yaml', 'etcdctl', { do: 'kubectl' }]),
     ),
     fetchInquiries(),
     import('../components/scheduler/board'),

@@ -2,8 +2,8 @@ import { parseArgs } from 'node:util';
 import type { Io } from '../../src/cli/io';
 import { areaOf, type CaseResult, casesOf, vectorFiles } from './play';
 
-/** `npm run conformance -- [DIR…] [--area NAME] [--json]`: plays test vectors drawn from the real systems. */
-const USAGE = 'usage: npm run conformance -- [DIR…] [--area NAME] [--json]';
+/** `npm run conformance -- [DIR…] [--area NAME] [--console] [--json]`: plays test vectors drawn from the real systems; recorded conversations with the real kubectl, or in the page's console. */
+const USAGE = 'usage: npm run conformance -- [DIR…] [--area NAME] [--console] [--json]';
 const DEFAULT_FOLDER = 'tests/conformance/vectors';
 
 export async function conformance(args: readonly string[], io: Io): Promise<number> {
@@ -29,7 +29,7 @@ export async function conformance(args: readonly string[], io: Io): Promise<numb
   const { driverFor } = await import('./drivers');
   const results: CaseResult[] = [];
   for (const file of chosen) {
-    const { cases, close } = casesOf(file, driverFor);
+    const { cases, close } = casesOf(file, (area, read) => driverFor(area, read, options.by));
     const played: CaseResult[] = [];
     for (const { play } of cases) played.push(await play());
     await close();
@@ -53,10 +53,15 @@ function readOptions(args: readonly string[]) {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { area: { type: 'string' }, json: { type: 'boolean', default: false } },
+    options: {
+      area: { type: 'string' },
+      console: { type: 'boolean' },
+      json: { type: 'boolean', default: false },
+    },
   });
   return {
     area: values.area,
+    by: values.console ? ('console' as const) : ('kubectl' as const),
     json: values.json,
     folders: positionals.length > 0 ? positionals : [DEFAULT_FOLDER],
   };

@@ -3,6 +3,7 @@ import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
 import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
 import { fetchEtcdctl } from '../../src/components/client/sim/client';
 import type { Parts, Watched } from '../../src/components/contract';
+import { fetchConsole } from '../../src/components/kubectl/sim/kubectl';
 import { COMPONENTS } from '../../src/components/list';
 import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
 import { clusterOf, kubernetes, cluster as schema } from '../../src/components/schema';
@@ -20,6 +21,7 @@ await fetchCel();
 await fetchAdmissionCel();
 await fetchYaml();
 await fetchEtcdctl();
+await fetchConsole();
 
 export function partsFor(cluster: ClusterSpec): Parts {
   const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));

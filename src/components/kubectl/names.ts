@@ -2,7 +2,7 @@ import type { Names } from '../contract';
 import type { KubectlView } from './types';
 
 export const kubectlNames: Names = {
-  happenings: ['asked', 'typed', 'printed', 'unanswered'],
+  happenings: ['asked', 'typed', 'printed', 'ended', 'unanswered'],
   found: {
     kubectl: ({ id, name }: KubectlView) => ({ id, title: { en: name, ko: name }, words: id }),
   },

@@ -37,8 +37,9 @@ export function viewKubectl(id: string, { commands }: KubectlState): KubectlView
 }
 
 /** Without what only kubectl itself needs. */
-export function commandOf({ number, line, since, endedAt, output, failed }: Running): Command {
-  return { number, line, since, endedAt, output, failed };
+export function commandOf(command: Running): Command {
+  const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
+  return { number, line, since, endedAt, output, failed, ...(said && { said, exit, hasChanged }) };
 }
 
 export interface KubectlOutcome {

@@ -5,12 +5,15 @@ import type { ClusterWorld, SimPart } from '../contract';
 import { apiServersOf, certificate, type KubeSpec } from '../spec';
 import { outcomeOfKubectl, viewKubectl } from './observe';
 import { refusedObjects } from './refusals';
-import { kubectlProcess } from './sim/kubectl';
+import { fetchConsole, kubectlProcess } from './sim/kubectl';
 import type { KubectlState } from './types';
 
 /** kubectl, as the simulation knows it. */
 export const kubectl: SimPart = {
   kinds: ['kubectl'],
+  prepare: async (written) => {
+    if (JSON.stringify(written).includes('"do":"kubectl"')) await fetchConsole();
+  },
   // Whoever is founded here has its state.
   reacting: () => () => kubectlProcess as unknown as Component,
   found: ({ kube }, seed) =>
@@ -40,6 +43,7 @@ function stateOf(kube: KubeSpec, seed: number): KubectlState {
     objects: kube.objects,
     awaited: kube.cloud === undefined ? 0 : kube.kubelets.length,
     files: SortedMap.of(),
+    texts: SortedMap.of(),
     commands: [],
   };
 }

@@ -16,6 +16,8 @@ export function lineOf(order: Order): string {
 
 function taskOf(order: Order): string {
   switch (order.verb) {
+    case 'shell':
+      return '';
     case 'apply':
       return `kubectl apply ${flagsOf(order)}-f ${order.file === STDIN ? '-' : order.file}`;
     case 'cordon':

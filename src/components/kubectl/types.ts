@@ -1,6 +1,7 @@
 import type { InferOutput } from 'valibot';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
+import type { WatchedChange } from '../../kube/api';
 import type { Ask, Connection } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
 import type { KubeObject, Status } from '../../kube/types';
@@ -18,6 +19,8 @@ export interface KubectlState extends ProcessState {
   readonly commands: readonly Running[];
   /** What `kubectl get -o yaml` has written, by the names of the files. */
   readonly files: SortedMap<SavedFile>;
+  /** The console's files by their paths. */
+  readonly texts: SortedMap<string>;
 }
 
 export interface SavedFile {
@@ -36,6 +39,14 @@ export type KubectlBody =
   | { readonly type: 'FLOOD'; readonly ask: Ask; readonly callers: number; readonly rounds: number }
   /** `request` = id of the one that nobody reads any more. */
   | { readonly type: 'HANG_UP'; readonly request: string }
+  /** A line of the console, with the files that come to be there first. */
+  | {
+      readonly type: 'TYPE';
+      readonly line: string;
+      readonly files?: Readonly<Record<string, string>> | undefined;
+      readonly stdin?: string | undefined;
+    }
+  | { readonly type: 'INTERRUPT' }
   | { readonly type: 'RUN'; readonly order: Order };
 
 /** Who speaks, where it is not the cluster's administrator. */
@@ -44,6 +55,8 @@ export type Speaker = InferOutput<typeof speaker>;
 /** What stands behind `kubectl`. */
 export type Order = Task & { readonly by?: Speaker };
 type Task =
+  /** A line of the console: `job` has the rest. */
+  | { readonly verb: 'shell' }
   | {
       readonly verb: 'apply';
       readonly objects: readonly Manifest[];
@@ -134,11 +147,37 @@ export interface Command {
   /** What it has printed so far, verbatim. */
   readonly output: readonly string[];
   readonly failed: boolean;
+  /** Of a line of the console: the same piece by piece, its exit code, and whether the server has taken a write of it. */
+  readonly said?: readonly Said[] | undefined;
+  readonly exit?: number | undefined;
+  readonly hasChanged?: boolean | undefined;
+}
+
+/** A text with its newlines, on standard output or standard error. */
+export interface Said {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+/** What a line of the console needs until it has ended. */
+export interface Job {
+  /** The files when it began. */
+  readonly texts: SortedMap<string>;
+  readonly stdin: string | undefined;
+  readonly heard: readonly (readonly [Micros, Heard])[];
+  /** The request of its watch; '' = none. */
+  readonly stream: string;
+  /** The server has taken it. */
+  readonly isOpen?: boolean;
+  readonly unread: readonly (readonly WatchedChange[] | 'closed')[];
+  /** It waits for what its watch says. */
+  readonly isListening: boolean;
 }
 
 /** A command with what it needs to go on. */
 export interface Running extends Command {
   readonly order: Order;
+  readonly job?: Job;
   /** The saved file that it names, as that was when it was typed. */
   readonly input?: SavedFile;
   /** Which of its errands it is at; `apply` has one for each object. */

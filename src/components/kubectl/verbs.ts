@@ -482,7 +482,34 @@ const flood = verb('flood', {
   },
 });
 
+const text = v.pipe(v.string('write a text'), v.maxLength(4_000_000));
+
+const line = verb('kubectl', {
+  on: 'kubernetes',
+  about:
+    'A line of the console, as one types it. `files` (texts by their paths) are there from now on; `stdin` is what `-f -` reads.',
+  example: { command: 'kubectl get pods -o wide' },
+  fields: {
+    command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),
+    files: v.optional(v.record(v.pipe(v.string(), v.maxLength(300)), text)),
+    stdin: v.optional(text),
+  },
+  direct: ({ command, files, stdin }) => tell({ type: 'TYPE', line: command, files, stdin }),
+  words: { en: ({ command }) => command, ko: ({ command }) => `${command} 입력` },
+});
+
+const interrupt = verb('interrupt', {
+  on: 'kubernetes',
+  about: 'Ctrl+C: ends the lines of the console that still run.',
+  example: {},
+  fields: {},
+  direct: () => tell({ type: 'INTERRUPT' }),
+  words: { en: () => 'interrupt', ko: () => '중단' },
+});
+
 export const kubectlVerbs = [
+  line,
+  interrupt,
   apply,
   remove,
   scale,

@@ -163,7 +163,7 @@ function loadOffers({ id, namespace, scales }: ListedView, { entities }: Scene):
   const reach = ([key, value]: [string, string]) =>
     pods.filter(({ labels }) => labels[key] === value).length;
   // A load names one label: the one that has a load already, or else the one that the fewest strangers have too.
-  const own = Object.entries(target?.selector ?? {})
+  const own: string[] = Object.entries(target?.selector ?? {})
     .sort((a, b) => reach(a) - reach(b))
     .map((one) => one.join('='));
   const before = entities

@@ -22,8 +22,12 @@ const AREAS: Readonly<Record<string, (file: unknown) => Driver | undefined>> = {
 };
 
 /** The driver for one file of an area; undefined = there is none yet. */
-export function driverFor(area: string, file: unknown): Driver | undefined {
+export function driverFor(
+  area: string,
+  file: unknown,
+  by?: 'kubectl' | 'console',
+): Driver | undefined {
   // Recordings are known by their form, whatever their folder is called.
-  if (isRecording(file)) return kubectlDriver(file);
+  if (isRecording(file)) return kubectlDriver(file, by);
   return Object.hasOwn(AREAS, area) ? AREAS[area]?.(file) : undefined;
 }

@@ -44,7 +44,7 @@ export interface Terminal {
 export function errandOf(
   order: Exclude<
     Order,
-    { verb: 'setImage' | 'rollBack' | 'expose' | 'cordon' | 'uncordon' | 'drain' }
+    { verb: 'shell' | 'setImage' | 'rollBack' | 'expose' | 'cordon' | 'uncordon' | 'drain' }
   >,
   position: number,
   terminal: Terminal,
@@ -255,7 +255,7 @@ function annotators({ managedFields = [] }: KubeObject['metadata'], by: 'Apply' 
 export const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
 
 /** null = it is told that this cannot be applied. */
-function* kindOfManifest(
+export function* kindOfManifest(
   terminal: Terminal,
   manifest: Manifest,
   file: string,
@@ -302,7 +302,7 @@ interface Discovery {
 }
 
 /** Built-in kinds are in its cache; for others it asks. These have no type by which lists could be merged. */
-function* discovered(
+export function* discovered(
   { printed }: Terminal,
   isMeant: (kind: Kind) => boolean,
 ): Generator<Wish, Kind | undefined, Heard> {

@@ -1,3 +1,4 @@
+import { assert } from '../../../kernel/assert';
 import type { Body } from '../../../kernel/types';
 import type { ApiClientHears } from '../../../kube/api';
 import { type ApiWatch, pathOf } from '../../../kube/api';
@@ -13,6 +14,7 @@ import {
 } from '../../../kube/client/apiClient';
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
 import type { KubeList, Node } from '../../../kube/types';
+import type { ForLine } from '../cli/terminal';
 import { lineOf } from '../typedLine';
 import type {
   Complaint,
@@ -51,8 +53,20 @@ export const kubectlProcess = processOf<KubectlState>({
   hear,
 });
 
+/** Absent = no run has used it, so there are no lines. */
+let cli: typeof import('../cli/terminal') | undefined;
+
+export async function fetchConsole(): Promise<void> {
+  cli ??= await import('../cli/terminal');
+}
+
 function hear(turn: KubectlTurn): void {
-  const body = turn.event.body as KubectlBody | ForCommand | ApiClientHears | { type: 'READY' };
+  const body = turn.event.body as
+    | KubectlBody
+    | ForCommand
+    | ForLine
+    | ApiClientHears
+    | { type: 'READY' };
   switch (body.type) {
     case 'READY':
       call(
@@ -76,6 +90,16 @@ function hear(turn: KubectlTurn): void {
       return;
     case 'RUN':
       run(turn, body.order);
+      return;
+    case 'TYPE':
+      assert(cli !== undefined, 'the console is fetched before a run that uses it');
+      cli.typeLine(turn, body);
+      return;
+    case 'INTERRUPT':
+      cli?.interrupt(turn);
+      return;
+    case 'FOR_LINE':
+      cli?.wakeLine(turn, body);
       return;
     case 'FOR_COMMAND':
       goOn(turn, body.number, NOTHING);
@@ -117,6 +141,7 @@ function hearAnswer(turn: KubectlTurn, answer: Answer): void {
       run(turn, { verb: 'apply', objects: turn.state.objects, file: OBJECTS });
     else wake(turn, 'ready', PATIENCE, { type: 'READY' });
   }
+  if (what.type === 'FOR_LINE') cli?.hearAnswer(turn, answer);
   if (what.type === 'FLOOD') flood(turn, what as Flood);
   if (what.type === 'ASKED' && code === 0) note(turn, 'unanswered', { request: request.id, error });
   // A watch has begun; what it tells comes by itself.
@@ -125,9 +150,14 @@ function hearAnswer(turn: KubectlTurn, answer: Answer): void {
 }
 
 /** Only the end of an object is waited for; a stream that ends earlier makes the command look again. */
-function hearWatch(turn: KubectlTurn, { id, events, ends }: ApiWatch): void {
+function hearWatch(turn: KubectlTurn, watch: ApiWatch): void {
+  const { id, events, ends } = watch;
   const found = turn.state.connection.calls.find(({ request }) => request.id === id);
   if (found === undefined) return;
+  if (found.what.type === 'FOR_LINE') {
+    cli?.hearWatch(turn, watch, found.what as ForLine);
+    return;
+  }
   if (found.what.type !== 'FOR_COMMAND') {
     // Whoever has asked for it reads it himself.
     if (ends) forget(turn, [found]);
@@ -245,6 +275,8 @@ function keep(turn: KubectlTurn, command: Running): void {
 
 function errandAt(order: Order, position: number, terminal: Terminal) {
   switch (order.verb) {
+    case 'shell':
+      return null;
     case 'setImage':
     case 'rollBack':
     case 'expose':

@@ -2,16 +2,19 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
-import type { LiveRun } from '../../../../src/cli/serve/liveRun';
+import { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { Pace } from '../../../../src/cli/serve/pace';
 import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { isReady } from '../../../../src/components/controllers/sim/machinery/pods';
+import type { KubectlState } from '../../../../src/components/kubectl/types';
 import { pathOf } from '../../../../src/kube/api';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
 import { type BatchJob, type CronJob, holding } from '../../../../src/kube/jobs';
 import type { KubeObject, Node, Pod, ReplicaSet, Status } from '../../../../src/kube/types';
+import { readDocument } from '../../../../src/scenario/read';
+import { partsFor } from '../../../support/parts';
 import { NodeScript, storedIn } from './script';
 
 const SECOND = 1_000_000;
@@ -47,97 +50,65 @@ const WELL_KNOWN = [
   metadata: { name: 'well-known' } as KubeObject['metadata'],
 }));
 
-/** kubectl and a fresh simulated cluster, command after command. */
-export class Conversation {
-  private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
+/** A fresh simulated cluster, and somebody who says command after command to it. */
+export abstract class Conversation {
   /** The one that was printed last: the recordings say `<token>` for it. */
-  private token = '';
+  protected token = '';
 
-  private constructor(
-    private readonly session: Session,
-    private readonly pace: PatientPace,
-    private readonly isUnhurried: boolean,
-    clients: readonly string[],
+  constructor(
+    protected readonly live: LiveRun,
+    protected readonly pace: PatientPace,
+    private readonly cast: Cast,
   ) {
-    mkdirSync(join(this.folder, 'home'));
-    // Beside a kubectl that will do there may lie a helm that will not.
-    for (const path of clients)
-      symlinkSync(resolve(path), join(this.folder, 'home', basename(path)));
-    writeFileSync(
-      join(this.folder, 'home', 'config'),
-      kubeconfigOf({ ...session, token: `${session.token}:tok-admin` }),
-    );
-  }
-
-  /** With the objects that the recording began with. */
-  static async open(
-    setup: readonly KubeObject[],
-    clients: readonly string[],
-    hadNoKubelets: boolean,
-    rollsDaemons: boolean,
-  ): Promise<Conversation> {
-    const isScripted = hadNoKubelets || rollsDaemons;
-    const pace = new PatientPace();
-    const session = await openSession({
-      document: documentOf(isScripted ? [] : setup),
-      seed: 1,
-      actions: [],
-      site: null,
-      port: 0,
-      isStrict: false,
-      isVerbatim: true,
-      pace: (live) => pace.lead(live),
-      onSent: () => pace.hearSent(),
-    });
-    if ('taken' in session) throw new Error('any free port will do');
-    const conversation = new Conversation(session, pace, rollsDaemons, clients);
+    const { setup, isScripted, rollsDaemons } = cast;
     if (isScripted) {
-      pace.script = new NodeScript(session.live, rollsDaemons ? DAEMON_STOP : SECOND);
-      for (const object of setup) if (object.kind === 'Node') await conversation.create(object);
+      pace.script = new NodeScript(live, rollsDaemons ? DAEMON_STOP : SECOND);
+      for (const object of setup) if (object.kind === 'Node') this.create(object);
       // "Nodes are Ready": the node controller has had its round.
-      pace.runTo(session.live.now + 5 * SECOND);
+      pace.runTo(live.now + 5 * SECOND);
     }
-    for (const object of [...WELL_KNOWN, ...setup])
-      if (object.kind !== 'Node') await conversation.create(object);
-    return conversation;
+    for (const object of [...WELL_KNOWN, ...setup]) if (object.kind !== 'Node') this.create(object);
   }
 
-  async play(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
-    for (const [name, text] of Object.entries(step.files ?? {})) {
-      mkdirSync(dirname(join(this.folder, name)), { recursive: true });
-      writeFileSync(join(this.folder, name), text);
-    }
+  async play(step: Step): Promise<Told> {
     if (step.wait !== undefined) this.passTime(step.wait);
     return this.say(step);
   }
 
-  async close(): Promise<void> {
-    await this.session.close();
-    rmSync(this.folder, { recursive: true, force: true });
+  abstract close(): Promise<void>;
+  protected abstract speak(step: Step, line: string): Promise<Told>;
+
+  protected async say(step: Step): Promise<Told> {
+    const isUnhurried = this.cast.rollsDaemons || 'requests' in step;
+    this.pace.runTo(this.live.now + (isUnhurried ? NOTED_START : START));
+    const told = await this.speak(step, step.run.replaceAll('<token>', this.token));
+    const stdout = told.stdout.replace(/^eyJ[\w-]+\.[\w-]+\.[\w-]+/, (token) => {
+      this.token = token;
+      return '<token>';
+    });
+    return { ...told, stdout };
   }
 
-  private async create(object: KubeObject): Promise<void> {
+  private create(object: KubeObject): void {
     const { apiVersion, kind, metadata } = object;
     const { resource = '', isNamespaced } = KINDS.find((one) => one.kind === kind) ?? {};
     const namespace = isNamespaced ? (metadata.namespace ?? 'default') : undefined;
     const path = pathOf({ apiVersion, resource }, { namespace });
-    const { live } = this.session;
-    const answer = await new Promise<{ readonly code: number; readonly body: unknown }>(
-      (resolve) => {
-        const lose = () => resolve({ code: 0, body: { message: 'no answer' } });
-        live.request(
-          { do: 'request', method: 'POST', path, body: object, headers: { 'user-agent': '' } },
-          { hearAnswer: resolve, hearStream: () => {}, lose },
-        );
-        this.pace.stir();
-      },
+    const { live } = this;
+    const heard: { readonly code: number; readonly body: unknown }[] = [];
+    const lose = () => heard.push({ code: 0, body: { message: 'no answer' } });
+    live.request(
+      { do: 'request', method: 'POST', path, body: object, headers: { 'user-agent': '' } },
+      { hearAnswer: (answer) => heard.push(answer), hearStream: () => {}, lose },
     );
-    if (answer.code !== 201) throw new Error(`${kind}: ${(answer.body as Status).message}`);
+    while (heard.length === 0) live.advance(live.now + SECOND, () => heard.length > 0);
+    if (heard[0]?.code !== 201)
+      throw new Error(`${kind}: ${(heard[0]?.body as Status | undefined)?.message}`);
   }
 
   /** What had happened before the command: so long, or until everything is as it will stay. */
   private passTime(wait: string): void {
-    const { live } = this.session;
+    const { live } = this;
     const [, words = ''] = /^(?:at least )?(half a|one|two) seconds? later/.exec(wait) ?? [];
     if (words !== '') {
       const seconds = { 'half a': 0.5, one: 1, two: 2 }[words] ?? 1;
@@ -170,12 +141,122 @@ export class Conversation {
       seen = now;
     }
   }
+}
 
-  private async say(step: Step): Promise<Said & { readonly meanwhile: readonly Said[] }> {
-    const { live } = this.session;
-    this.pace.runTo(live.now + (this.isUnhurried || 'requests' in step ? NOTED_START : START));
+type Told = Said & { readonly meanwhile: readonly Said[] };
+
+/** What a recording began with, and who played its nodes. */
+export interface Cast {
+  readonly setup: readonly KubeObject[];
+  readonly isScripted: boolean;
+  readonly rollsDaemons: boolean;
+}
+
+/** The console of the page, without a page. */
+export async function withConsole(cast: Cast): Promise<Conversation> {
+  const read = readDocument({ ...documentOf(cast), until: '24h' });
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+  const { scenario } = read;
+  const live = new LiveRun({ scenario, seed: 1, actions: [] }, partsFor(scenario.cluster));
+  const pace = new PatientPace(live);
+  pace.runTo(15 * SECOND);
+  return new Typing(live, pace, cast);
+}
+
+class Typing extends Conversation {
+  async close(): Promise<void> {}
+
+  protected async speak(
+    { files, stdin, exit, meanwhile: others = [] }: Step,
+    command: string,
+  ): Promise<Told> {
+    const { live, pace } = this;
+    const all = () =>
+      (live.present.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands ??
+      [];
+    const position = all().length;
+    const own = () => all()[position];
+    live.do({ do: 'kubectl', command, files, stdin });
+    const until = (isEnough: (quiet: number) => boolean) => {
+      for (
+        let [since, seen] = [live.now, own()];
+        own()?.exit === undefined && !isEnough(live.now - since);
+      ) {
+        pace.runTo(live.now + STRIDE / 4);
+        if (own()?.said !== seen?.said) [since, seen] = [live.now, own()];
+      }
+    };
+    const meanwhile: Said[] = [];
+    if (others.length > 0) until((quiet) => quiet > SECOND / 2);
+    for (const other of others) meanwhile.push(await this.say(other));
+    until((quiet) => quiet > (exit === null ? SILENCE : LONGEST));
+    const { said = [], exit: code = null } = own() ?? {};
+    if (code === null) live.do({ do: 'interrupt' });
+    const text = (isError: boolean) =>
+      said.flatMap((one) => (one.isError === isError ? one.text : [])).join('');
+    return {
+      stdout: text(false),
+      stderr: text(true),
+      exit: exit === null ? null : code,
+      meanwhile,
+    };
+  }
+}
+
+/** The real kubectl and helm, at these paths. */
+export async function withClients(cast: Cast, clients: readonly string[]): Promise<Conversation> {
+  let paced!: PatientPace;
+  const session = await openSession({
+    document: documentOf(cast),
+    seed: 1,
+    actions: [],
+    site: null,
+    port: 0,
+    isStrict: false,
+    isVerbatim: true,
+    pace: (live) => {
+      paced = new PatientPace(live).lead();
+      return paced;
+    },
+    onSent: () => paced.hearSent(),
+  });
+  if ('taken' in session) throw new Error('any free port will do');
+  return new Spawning(session, paced, cast, clients);
+}
+
+class Spawning extends Conversation {
+  private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
+
+  constructor(
+    private readonly session: Session,
+    pace: PatientPace,
+    cast: Cast,
+    clients: readonly string[],
+  ) {
+    super(session.live, pace, cast);
+    mkdirSync(join(this.folder, 'home'));
+    // Beside a kubectl that will do there may lie a helm that will not.
+    for (const path of clients)
+      symlinkSync(resolve(path), join(this.folder, 'home', basename(path)));
+    writeFileSync(
+      join(this.folder, 'home', 'config'),
+      kubeconfigOf({ ...session, token: `${session.token}:tok-admin` }),
+    );
+  }
+
+  async close(): Promise<void> {
+    await this.session.close();
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  protected async speak(step: Step, line: string): Promise<Told> {
+    const { live } = this;
+    for (const [name, text] of Object.entries(step.files ?? {})) {
+      mkdirSync(dirname(join(this.folder, name)), { recursive: true });
+      writeFileSync(join(this.folder, name), text);
+    }
     const home = join(this.folder, 'home');
-    const child = spawn('bash', ['-c', step.run.replaceAll('<token>', this.token)], {
+    const child = spawn('bash', ['-c', line], {
       cwd: this.folder,
       env: {
         PATH: [home, process.env.PATH].join(delimiter),
@@ -223,10 +304,6 @@ export class Conversation {
     }
     const exit = await ended;
     clearTimeout(limit);
-    said.stdout = said.stdout.replace(/^eyJ[\w-]+\.[\w-]+\.[\w-]+/, (token) => {
-      this.token = token;
-      return '<token>';
-    });
     this.pace.commands -= 1;
     return { ...said, exit: step.exit === null ? null : exit, meanwhile };
   }
@@ -304,14 +381,15 @@ class PatientPace implements Pace {
   commands = 0;
   /** null = kubelets run the nodes. */
   script: NodeScript | null = null;
-  private live: LiveRun | null = null;
   private timer: NodeJS.Timeout | undefined;
   private sentAt = 0;
   /** Model time when kubectl last waited for the cluster. */
   private awakeAt = 0;
 
-  lead(live: LiveRun): Pace {
-    this.live = live;
+  constructor(private live: LiveRun | null) {}
+
+  /** From now on it goes by the clock. */
+  lead(): PatientPace {
     this.tick();
     return this;
   }
@@ -369,8 +447,8 @@ const SLEEP_MOST = 12 * SECOND;
 const STRIDE = SECOND / 25;
 
 /** The nodes of the recording as machines of a scenario; the run begins some minutes ago, so that no age is negative. */
-function documentOf(setup: readonly KubeObject[]): object {
-  const nodes = setup
+function documentOf({ setup, isScripted }: Cast): object {
+  const nodes = (isScripted ? [] : setup)
     .filter((object): object is Node => object.kind === 'Node')
     .map(({ metadata, spec, status }) => {
       const { cpu, memory, pods } = status.capacity ?? {};

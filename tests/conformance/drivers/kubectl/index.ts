@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../src/kube/types';
 import { findHelm, findKubectl } from '../../../support/kubectl';
 import type { CaseFailure, Driver } from '../types';
 import { isSame, mannerOf, plain } from './compare';
-import { Conversation, type Said, type Step } from './conversation';
+import { type Conversation, type Said, type Step, withClients, withConsole } from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
@@ -36,11 +36,11 @@ export function isRecording(file: unknown): file is Recording {
   return typeof client === 'string' && Array.isArray(steps);
 }
 
-/** Plays the steps of one conversation, one after the other, against one simulated cluster. */
-export function kubectlDriver(file: Recording): Driver {
+/** Plays the steps of one conversation, one after the other, against one simulated cluster: with the real kubectl, or in the page's console. */
+export function kubectlDriver(file: Recording, by: 'kubectl' | 'console' = 'kubectl'): Driver {
   const { setup, steps } = file;
   const needsHelm = steps.some(({ run }) => run.startsWith('helm '));
-  const clients = [findKubectl(), ...(needsHelm ? [findHelm()] : [])];
+  const clients = by === 'console' ? [] : [findKubectl(), ...(needsHelm ? [findHelm()] : [])];
   const absent = clients.find((one) => 'missing' in one);
   const paths = clients.flatMap((one) => ('path' in one ? one.path : []));
   const unknown = setup.map(({ kind }) => kind).find((kind) => !KINDS.has(kind));
@@ -49,17 +49,16 @@ export function kubectlDriver(file: Recording): Driver {
 
   const lacks = (step: Step) => {
     if (absent !== undefined) return absent.missing;
+    if (by === 'console' && needsHelm) return 'helm';
     return unknown ?? missingIn(step);
   };
 
   async function play(step: Step): Promise<CaseFailure | null> {
     if (absent !== undefined) throw new Error(absent.missing);
-    conversation ??= Conversation.open(
-      setup,
-      paths,
-      steps.some(({ stdout }) => NO_KUBELET.test(stdout)),
-      steps.some(({ wait }) => wait?.startsWith('DaemonSet')),
-    );
+    const rollsDaemons = steps.some(({ wait }) => wait?.startsWith('DaemonSet'));
+    const isScripted = rollsDaemons || steps.some(({ stdout }) => NO_KUBELET.test(stdout));
+    const cast = { setup, isScripted, rollsDaemons };
+    conversation ??= by === 'console' ? withConsole(cast) : withClients(cast, paths);
     const talk = await conversation;
     // What is not compared happens all the same: later steps build on it.
     for (; next < steps.indexOf(step); next += 1) await talk.play(steps[next] as Step);

@@ -1,0 +1,253 @@
+import { parseAllDocuments, stringify } from 'yaml';
+import { pathOf } from '../../../kube/api';
+import type { KubeList, KubeObject } from '../../../kube/types';
+import { KINDS } from '../../apiserver/kinds';
+import type { Kind } from '../../apiserver/kinds/kind';
+import { isFields } from '../../apiserver/sim/patching';
+import { refusedWith } from '../sim/complaints';
+import { discovered, isCalled, kindOfManifest, nameOf } from '../sim/errands';
+import type { Manifest } from '../types';
+import {
+  attempt,
+  type Flags,
+  fatal,
+  notModelled,
+  type Program,
+  type Shell,
+  terminalOf,
+} from './program';
+
+/** Which objects a command is about (cli-runtime, resource.Builder), and how it prints one (PrintFlags). */
+
+/** By any of its names; for one that is not built in the server is asked. */
+export function* kindCalled(shell: Shell, written: string): Program<Kind> {
+  const found = yield* discovered(terminalOf(shell), isCalled(written));
+  return found ?? fatal(`the server doesn't have a resource type "${written.split('.')[0]}"`);
+}
+
+/** `name` '' = all of the kind that the selectors choose; `namespace` undefined = it has none, or all are meant. */
+export interface Target {
+  readonly kind: Kind;
+  readonly name: string;
+  readonly namespace: string | undefined;
+  /** Where it comes from a file. */
+  readonly source?: { readonly file: string; readonly manifest: Manifest };
+}
+
+export const FILE_FLAGS: Flags = { 'filename,f': 'list', 'recursive,R': 'switch' };
+export const CHOOSING_FLAGS: Flags = { ...FILE_FLAGS, 'selector,l': 'text', all: 'switch' };
+
+/** `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b`, or the files of `-f`. */
+export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
+  const targets: Target[] = [];
+  const placed = (kind: Kind, name: string): Target => {
+    const isEverywhere = !kind.isNamespaced || shell.isOn('all-namespaces');
+    return { kind, name, namespace: isEverywhere ? undefined : shell.namespace };
+  };
+  for (const source of manifestsOf(shell)) {
+    const kind = yield* kindOfManifest(terminalOf(shell), source.manifest, source.file);
+    const { name = '', namespace = shell.namespace } = (source.manifest.metadata ?? {}) as Partial<
+      KubeObject['metadata']
+    >;
+    if (kind !== null)
+      targets.push({ kind, name, namespace: kind.isNamespaced ? namespace : undefined, source });
+  }
+  const [types = '', ...names] = args;
+  if (args.some((arg) => arg.includes('/'))) {
+    if (!types.includes('/'))
+      fatal(
+        "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
+      );
+    for (const arg of args) {
+      const [type, name, more] = arg.split('/');
+      if (more !== undefined)
+        fatal('arguments in resource/name form may not have more than one slash');
+      if (!type || !name)
+        fatal('arguments in resource/name form must have a single resource and name');
+      targets.push(placed(yield* kindCalled(shell, type), name));
+    }
+    return targets;
+  }
+  if (names.length > 0 && shell.text('selector') !== '')
+    fatal('name cannot be provided when a selector is specified');
+  for (const type of types.split(',').filter(Boolean)) {
+    const category = KINDS.filter(({ categories }) => categories.includes(type));
+    for (const kind of category.length > 0 ? category : [yield* kindCalled(shell, type)])
+      targets.push(...(names.length > 0 ? names : ['']).map((name) => placed(kind, name)));
+  }
+  return targets;
+}
+
+/** Of one object, or of the list with the command's selectors; `more` = further parts of the query. */
+export function pathTo(
+  shell: Shell,
+  { kind, namespace, name }: Target,
+  ...more: readonly string[]
+): string {
+  const selectors = Object.entries({
+    labelSelector: shell.text('selector'),
+    fieldSelector: shell.text('field-selector'),
+  })
+    .filter(([, value]) => value !== '' && name === '')
+    .map(([key, value]) => `${key}=${encodeURIComponent(value)}`);
+  const query = [...selectors, ...more].join('&');
+  const place = name === '' ? { namespace } : { namespace, name: encodeURIComponent(name) };
+  return `${pathOf(kind, place)}${query === '' ? '' : `?${query}`}`;
+}
+
+export interface Found extends Target {
+  readonly object: KubeObject;
+}
+
+/** Reads the targets one after the other. One that is refused is complained of, and the others go on. */
+export function* objectsOf(shell: Shell, targets: readonly Target[]): Program<Found[]> {
+  const found: Found[] = [];
+  for (const target of targets) {
+    const heard = yield* attempt(shell, { method: 'GET', path: pathTo(shell, target) });
+    if (heard.error !== '') {
+      shell.fail(refusedWith(heard));
+      continue;
+    }
+    const { apiVersion, kind } = target.kind;
+    // The items of a list do not say what they are.
+    for (const item of target.name === ''
+      ? (heard.body as KubeList).items
+      : [heard.body as KubeObject]) {
+      const { name, namespace } = item.metadata;
+      found.push({ ...target, name, namespace, object: { ...item, apiVersion, kind } });
+    }
+  }
+  return found;
+}
+
+/** The documents of the files and folders that `-f` names, lists taken apart. What cannot be read is complained of. */
+export function manifestsOf(
+  shell: Shell,
+): { readonly file: string; readonly manifest: Manifest }[] {
+  return shell
+    .list('filename')
+    .flatMap((given) => given.split(','))
+    .flatMap((path) => filesAt(shell, path))
+    .flatMap((path) => {
+      const file = path === '-' ? 'STDIN' : path;
+      return documentsOf(shell, file, shell.read(path) ?? '').map((manifest) => ({
+        file,
+        manifest,
+      }));
+    });
+}
+
+function filesAt(shell: Shell, path: string): string[] {
+  if (/^https?:/.test(path))
+    notModelled('fetching a file: no request leaves this page', 'download it, and drop it here');
+  if (path === '-' || shell.read(path) !== undefined) return [path];
+  const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
+  const within = shell
+    .files()
+    .filter((name) => name.startsWith(folder) && /\.(json|ya?ml)$/.test(name));
+  if (within.length === 0) fatal(`the path "${path}" does not exist`);
+  return within.filter(
+    (name) => shell.isOn('recursive') || !name.slice(folder.length).includes('/'),
+  );
+}
+
+function documentsOf(shell: Shell, file: string, text: string): Manifest[] {
+  const manifests: Manifest[] = [];
+  // kubectl reads YAML 1.1: `0755` is octal, `no` is false.
+  for (const document of parseAllDocuments(text, {
+    version: '1.1',
+    uniqueKeys: false,
+    logLevel: 'silent',
+    customTags: (tags) =>
+      tags.filter((tag) => typeof tag === 'string' || !tag.tag.endsWith(':timestamp')),
+  })) {
+    try {
+      const [error] = document.errors;
+      if (error !== undefined)
+        throw new Error(`line ${error.linePos?.[0].line}: ${error.message.split(' at line')[0]}`);
+      const value: unknown = JSON.parse(JSON.stringify(document.toJS() ?? null));
+      if (value === null) continue;
+      if (!isFields(value)) throw new Error('a document must be a mapping');
+      const isList = String(value.kind).endsWith('List') && Array.isArray(value.items);
+      manifests.push(...(isList ? (value.items as unknown[]).filter(isFields) : [value]));
+    } catch (error) {
+      // Behind a broken document kubectl reads no further.
+      shell.fail(
+        `error parsing ${file}: error converting YAML to JSON: yaml: ${(error as Error).message}`,
+      );
+      break;
+    }
+  }
+  return manifests;
+}
+
+export const OUTPUT_FLAGS: Flags = { 'output,o': 'text', 'show-managed-fields': 'switch' };
+export const WRITING_FLAGS: Flags = {
+  ...OUTPUT_FLAGS,
+  'dry-run': 'optional',
+  'field-manager': 'text',
+};
+
+export function dryRunOf(shell: Shell): 'none' | 'client' | 'server' {
+  const given = shell.text('dry-run', 'none') || 'client';
+  if (given === 'none' || given === 'client' || given === 'server') return given;
+  return fatal(`Invalid dry-run value (${given}). Must be "none", "server", or "client".`);
+}
+
+/** The query of a write: `fieldManager=…`, and `dryRun=All` where it is wanted. */
+export function writeQuery(shell: Shell, manager: string): string {
+  const dry = dryRunOf(shell) === 'server' ? 'dryRun=All&' : '';
+  return `${dry}fieldManager=${encodeURIComponent(shell.text('field-manager', manager))}`;
+}
+
+/** `deployment.apps/web created`, or the object as `-o` wants it. */
+export function printDone(shell: Shell, kind: Kind, object: KubeObject, done: string): void {
+  const dry = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRunOf(shell)];
+  if (shell.text('output') === '')
+    shell.out(`${nameOf(kind, object.metadata.name ?? '')} ${done}${dry}\n`);
+  else shell.out(formatted(shell, kind, object));
+}
+
+/** One object as `-o` wants it. */
+export function formatted(shell: Shell, kind: Kind, object: KubeObject): string {
+  const format = shell.text('output');
+  const { managedFields: _, ...metadata } = object.metadata;
+  const shown = shell.isOn('show-managed-fields') ? object : { ...object, metadata };
+  if (format === 'name') return `${nameOf(kind, metadata.name)}\n`;
+  if (format === 'yaml') return asYaml(shown);
+  if (format === 'json') return asJson(shown);
+  return notModelled(`-o ${format} here`);
+}
+
+export function asYaml(value: unknown): string {
+  return stringify(value, {
+    version: '1.1',
+    sortMapEntries: true,
+    indentSeq: false,
+    aliasDuplicateObjects: false,
+    lineWidth: 0,
+  });
+}
+
+export function asJson(value: unknown): string {
+  const sorted = (_: string, one: unknown) =>
+    isFields(one)
+      ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : one;
+  return `${JSON.stringify(value, sorted, 4)}\n`;
+}
+
+/** Rows as Go's tabwriter sets them: columns at least `least` wide, `gap` apart. The last cell of a row is not padded. */
+export function tabulated(rows: readonly (readonly string[])[], gap = 3, least = 6): string {
+  const widths: number[] = [];
+  for (const row of rows)
+    row.slice(0, -1).forEach((cell, i) => {
+      widths[i] = Math.max(widths[i] ?? least, cell.length + gap);
+    });
+  return rows
+    .map(
+      (row) =>
+        `${row.map((cell, i) => (i < row.length - 1 ? cell.padEnd(widths[i] ?? 0) : cell)).join('')}\n`,
+    )
+    .join('');
+}
