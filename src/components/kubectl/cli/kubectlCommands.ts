@@ -1,7 +1,14 @@
+import { MARK_COMMANDS } from './markCommands';
 import type { KubectlCommand } from './program';
+import { ROLLOUT_COMMANDS } from './rolloutCommands';
+import { SET_COMMANDS } from './setCommands';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
-export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [];
+export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
+  ...SET_COMMANDS,
+  ...ROLLOUT_COMMANDS,
+  ...MARK_COMMANDS,
+];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
 export const LEFT_OUT: Readonly<Record<string, string>> = {

@@ -86,7 +86,7 @@ function giveUp(terminal: Terminal, { node }: Drain, errors: readonly string[]):
 }
 
 /** The node's pods that are to go, and what is said of them and of the others (GetPodsForDeletion). */
-function* sorted(order: Drain) {
+export function* sorted(order: Drain) {
   const path = `${pathOf(PODS, {})}?fieldSelector=spec.nodeName%3D${order.node}&limit=500`;
   const listed = yield* ask({ method: 'GET', path });
   if (listed.error !== '') return { pods: [], errors: [listed.error], warnings: [] };
@@ -137,7 +137,7 @@ function* verdictOn({ metadata, spec, status }: Pod, order: Drain): Finding<Verd
 }
 
 /** One pod's next step; null = it has gone, words = why it is given up. */
-function* urge(
+export function* urge(
   terminal: Terminal,
   { timeout }: Drain,
   pod: Leaving,

@@ -77,7 +77,11 @@ function* setImage(
   else if (hasGoneWell(terminal, done)) terminal.print(`${title} image updated`);
 }
 
-function* undo(terminal: Terminal, { live, path, title }: Found, { toRevision }: Undoing): Errand {
+export function* undo(
+  terminal: Terminal,
+  { live, path, title }: Found,
+  { toRevision }: Undoing,
+): Errand {
   const fail = (text: string) => terminal.fail(ownWords(text));
   const { name, namespace, uid } = live.metadata;
   const hasSets = live.kind === 'Deployment';
