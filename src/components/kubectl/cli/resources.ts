@@ -1,4 +1,4 @@
-import { parseAllDocuments, stringify } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 import { pathOf } from '../../../kube/api';
 import type { KubeList, KubeObject } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
@@ -7,6 +7,8 @@ import { isFields } from '../../apiserver/sim/patching';
 import { refusedWith } from '../sim/complaints';
 import { discovered, isCalled, kindOfManifest, nameOf } from '../sim/errands';
 import type { Manifest } from '../types';
+import { goJson, goYaml } from './goValues';
+import { printerOf } from './objectPrinters';
 import {
   attempt,
   type Flags,
@@ -54,7 +56,7 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
   }
   const [types = '', ...names] = args;
   if (args.some((arg) => arg.includes('/'))) {
-    if (!types.includes('/'))
+    if (!args.every((arg) => arg.includes('/')))
       fatal(
         "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
       );
@@ -181,7 +183,12 @@ function documentsOf(shell: Shell, file: string, text: string): Manifest[] {
   return manifests;
 }
 
-export const OUTPUT_FLAGS: Flags = { 'output,o': 'text', 'show-managed-fields': 'switch' };
+export const OUTPUT_FLAGS: Flags = {
+  'output,o': 'text',
+  'show-managed-fields': 'switch',
+  template: 'text',
+  'allow-missing-template-keys': 'switch',
+};
 export const WRITING_FLAGS: Flags = {
   ...OUTPUT_FLAGS,
   'dry-run': 'optional',
@@ -203,38 +210,22 @@ export function writeQuery(shell: Shell, manager: string): string {
 /** `deployment.apps/web created`, or the object as `-o` wants it. */
 export function printDone(shell: Shell, kind: Kind, object: KubeObject, done: string): void {
   const dry = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRunOf(shell)];
-  if (shell.text('output') === '')
+  if (shell.text('output') === '' && !shell.has('template'))
     shell.out(`${nameOf(kind, object.metadata.name ?? '')} ${done}${dry}\n`);
   else shell.out(formatted(shell, kind, object));
 }
 
 /** One object as `-o` wants it. */
-export function formatted(shell: Shell, kind: Kind, object: KubeObject): string {
-  const format = shell.text('output');
-  const { managedFields: _, ...metadata } = object.metadata;
-  const shown = shell.isOn('show-managed-fields') ? object : { ...object, metadata };
-  if (format === 'name') return `${nameOf(kind, metadata.name)}\n`;
-  if (format === 'yaml') return asYaml(shown);
-  if (format === 'json') return asJson(shown);
-  return notModelled(`-o ${format} here`);
+export function formatted(shell: Shell, { apiVersion, kind }: Kind, object: KubeObject): string {
+  return printerOf(shell)({ ...{ apiVersion, kind }, ...object });
 }
 
 export function asYaml(value: unknown): string {
-  return stringify(value, {
-    version: '1.1',
-    sortMapEntries: true,
-    indentSeq: false,
-    aliasDuplicateObjects: false,
-    lineWidth: 0,
-  });
+  return goYaml(value);
 }
 
 export function asJson(value: unknown): string {
-  const sorted = (_: string, one: unknown) =>
-    isFields(one)
-      ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : one;
-  return `${JSON.stringify(value, sorted, 4)}\n`;
+  return `${goJson(value, '    ')}\n`;
 }
 
 /** Rows as Go's tabwriter sets them: columns at least `least` wide, `gap` apart. The last cell of a row is not padded. */
