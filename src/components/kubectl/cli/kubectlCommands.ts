@@ -1,4 +1,5 @@
 import { MARK_COMMANDS } from './markCommands';
+import { GET } from './getCommand';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { SET_COMMANDS } from './setCommands';
@@ -8,6 +9,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...SET_COMMANDS,
   ...ROLLOUT_COMMANDS,
   ...MARK_COMMANDS,
+  GET,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
