@@ -1,3 +1,6 @@
+import { WAIT } from './waitCommand';
+import { AUTH_COMMANDS } from './authCommands';
+import { CONTAINER_COMMANDS } from './containerCommands';
 import { MARK_COMMANDS } from './markCommands';
 import { GET } from './getCommand';
 import type { KubectlCommand } from './program';
@@ -9,6 +12,9 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...SET_COMMANDS,
   ...ROLLOUT_COMMANDS,
   ...MARK_COMMANDS,
+  WAIT,
+  ...AUTH_COMMANDS,
+  ...CONTAINER_COMMANDS,
   GET,
 ];
 
@@ -21,4 +27,7 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   plugin: '',
   completion: 'press Tab',
   certificate: '',
+  'auth reconcile': 'try kubectl apply',
+  'set selector': 'try kubectl patch',
+  'set subject': 'try kubectl patch',
 };

@@ -1,4 +1,5 @@
 import { pathOf } from '../../../kube/api';
+import { timestamp } from '../../../kube/time';
 import type {
   ControllerRevision,
   DaemonSet,
@@ -254,7 +255,7 @@ function* rollBack(shell: Shell): Program {
 }
 
 function* steer(shell: Shell, verb: 'pause' | 'resume' | 'restart'): Program {
-  const restartedAt = new Date(shell.now()).toISOString().replace(/\.\d+/, '');
+  const restartedAt = timestamp(0, Math.round(shell.now() * 1_000));
   const annotations = { 'kubectl.kubernetes.io/restartedAt': restartedAt };
   const [spec, doing, done] = (
     {
