@@ -1,7 +1,20 @@
+import { APPLY_COMMANDS } from './applyCommands';
+import { ACCESS_GENERATORS } from './createAccess';
+import { CREATE_COMMANDS } from './createCommands';
+import { DELETE_COMMAND } from './deleteCommand';
+import { EDIT_COMMANDS } from './editCommands';
 import type { KubectlCommand } from './program';
+import { RUN_COMMANDS } from './runCommands';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
-export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [];
+export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
+  ...APPLY_COMMANDS,
+  ...CREATE_COMMANDS,
+  ...ACCESS_GENERATORS,
+  ...RUN_COMMANDS,
+  ...EDIT_COMMANDS,
+  DELETE_COMMAND,
+];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
 export const LEFT_OUT: Readonly<Record<string, string>> = {

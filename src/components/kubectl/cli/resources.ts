@@ -151,7 +151,7 @@ function filesAt(shell: Shell, path: string): string[] {
   );
 }
 
-function documentsOf(shell: Shell, file: string, text: string): Manifest[] {
+export function documentsOf(shell: Shell, file: string, text: string): Manifest[] {
   const manifests: Manifest[] = [];
   // kubectl reads YAML 1.1: `0755` is octal, `no` is false.
   for (const document of parseAllDocuments(text, {

@@ -93,7 +93,7 @@ function queryOf(manager: string): string {
 const RETRIES = 5;
 const BACK_OFF = 1_000_000;
 
-function* apply(terminal: Terminal, manifest: Manifest, order: Applying): Errand {
+export function* apply(terminal: Terminal, manifest: Manifest, order: Applying): Errand {
   const {
     file,
     serverSide,
@@ -352,7 +352,7 @@ function withNamespace(manifest: Manifest, { isNamespaced }: Kind): KubeObject {
 }
 
 /** The file, with itself as an annotation (kubectl pkg/util/apply.go, GetModifiedConfiguration). */
-function withLastApplied(object: KubeObject): KubeObject {
+export function withLastApplied(object: KubeObject): KubeObject {
   const { [LAST_APPLIED]: _, ...annotations } = object.metadata.annotations ?? {};
   const plain = { ...object, metadata: { ...object.metadata, annotations } };
   const text = annotationOf(plain);
@@ -387,10 +387,10 @@ export function patchOfFile(live: KubeObject, file: Manifest): Fields {
 }
 
 type Removal = Extract<Order, { verb: 'delete' }>;
-const FORCED =
+export const FORCED =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.';
 
-const POLICIES = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' };
+export const POLICIES = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' };
 
 function* remove(terminal: Terminal, { object, gracePeriod, cascade }: Removal): Errand {
   if (gracePeriod === 0) terminal.print(FORCED);
@@ -430,7 +430,7 @@ function* untilGone(
 }
 
 /** Of the object, or of the Status that stands for it. */
-function uidOf(body: unknown): string {
+export function uidOf(body: unknown): string {
   const { metadata, details } = body as {
     readonly metadata?: { readonly uid?: string };
     readonly details?: { readonly uid?: string };
@@ -571,7 +571,7 @@ export function hasGoneWell(terminal: Terminal, heard: Heard, context = ''): boo
 }
 
 /** `deployment.apps`. */
-function typeOf(kind: Kind): string {
+export function typeOf(kind: Kind): string {
   const group = groupOf(kind.apiVersion);
   return group === '' ? kind.singular : `${kind.singular}.${group}`;
 }
