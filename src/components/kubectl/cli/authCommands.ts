@@ -1,7 +1,8 @@
 import { groupOf } from '../../apiserver/sim/status';
 import { discovered, isCalled } from '../sim/errands';
+import { printerOf } from './objectPrinters';
 import { fatal, type KubectlCommand, must, type Program, type Shell, terminalOf } from './program';
-import { asJson, asYaml, tabulated } from './resources';
+import { tabulated } from './resources';
 
 /** What the server says of whoever asks (kubectl pkg/cmd/auth). */
 
@@ -26,7 +27,9 @@ function* canI(shell: Shell): Program {
   if (shell.isOn('list')) {
     if (shell.args.length > 0) fatal('list option must be specified with no arguments');
     if (isQuiet || isEverywhere || subresource !== '')
-      fatal("list option can't be specified with neither quiet, all-namespaces nor subresource options");
+      fatal(
+        "list option can't be specified with neither quiet, all-namespaces nor subresource options",
+      );
     return yield* listRules(shell);
   }
   const [verb = '', what = ''] = shell.args;
@@ -83,8 +86,16 @@ function* listRules(shell: Shell): Program {
   }>(shell, 'authorization', 'SelfSubjectRulesReview', { namespace: shell.namespace });
   if (status.incomplete)
     shell.err(`Warning: the list may be incomplete: ${status.evaluationError ?? ''}\n`);
-  const single = new Map<string, { group: string; resource: string; name: string; verbs: string[] }>();
-  for (const { verbs = [], apiGroups = [], resources = [], resourceNames = [] } of status.resourceRules ?? [])
+  const single = new Map<
+    string,
+    { group: string; resource: string; name: string; verbs: string[] }
+  >();
+  for (const {
+    verbs = [],
+    apiGroups = [],
+    resources = [],
+    resourceNames = [],
+  } of status.resourceRules ?? [])
     for (const group of apiGroups)
       for (const resource of resources)
         for (const name of resourceNames.length > 0 ? resourceNames : ['']) {
@@ -95,7 +106,12 @@ function* listRules(shell: Shell): Program {
   const rows = [
     ...[...single.values()].map(({ group, resource, name, verbs }) => ({
       order: `[${verbs.join(' ')}],APIGroups:[${group}],Resources:[${resource}],ResourceNames:[${name}]`,
-      cells: [resource.replace(/^[^/]*/, (head) => (group ? `${head}.${group}` : head)), '[]', `[${name}]`, `[${verbs.join(' ')}]`],
+      cells: [
+        resource.replace(/^[^/]*/, (head) => (group ? `${head}.${group}` : head)),
+        '[]',
+        `[${name}]`,
+        `[${verbs.join(' ')}]`,
+      ],
     })),
     ...(status.nonResourceRules ?? []).flatMap(({ verbs = [], nonResourceURLs = [] }) =>
       nonResourceURLs.flatMap((url) =>
@@ -107,7 +123,9 @@ function* listRules(shell: Shell): Program {
     ),
   ].sort((a, b) => Number(a.order > b.order) - Number(a.order < b.order));
   const head = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  shell.out(tabulated([...(shell.isOn('no-headers') ? [] : [head]), ...rows.map(({ cells }) => cells)]));
+  shell.out(
+    tabulated([...(shell.isOn('no-headers') ? [] : [head]), ...rows.map(({ cells }) => cells)]),
+  );
 }
 
 interface UserInfo {
@@ -118,15 +136,21 @@ interface UserInfo {
 }
 
 function* whoAmI(shell: Shell): Program {
-  const answer = yield* review<{ userInfo: UserInfo }>(shell, 'authentication', 'SelfSubjectReview');
-  if (shell.has('output')) return shell.out(shell.text("output") === "json" ? asJson(answer) : asYaml(answer));
+  const answer = yield* review<{ userInfo: UserInfo }>(
+    shell,
+    'authentication',
+    'SelfSubjectReview',
+  );
+  if (shell.has('output')) return shell.out(printerOf(shell)(answer));
   const { username, uid, groups, extra = {} } = answer.status.userInfo;
   const rows = [
     ['ATTRIBUTE', 'VALUE'],
     ['Username', username ?? ''],
     ['UID', uid ?? ''],
     ['Groups', groups ? `[${groups.join(' ')}]` : ''],
-    ...Object.keys(extra).sort().map((key) => [`Extra: ${key}`, `[${extra[key]?.join(' ')}]`]),
+    ...Object.keys(extra)
+      .sort()
+      .map((key) => [`Extra: ${key}`, `[${extra[key]?.join(' ')}]`]),
   ];
   shell.out(tabulated(rows.filter(([, value]) => value !== '')));
 }

@@ -43,17 +43,23 @@ const cellsOf = ({ cpu, memory }: Use) => [`${cpu}m`, `${Math.floor(memory / 2 *
 /** The samples of a resource, and the objects that they should be of. */
 function* sampled<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: string) {
   const [name, more] = shell.args;
-  if (more !== undefined) misused(`top ${resource.slice(0, -1)}`, `${resource.slice(0, -1)} [NAME | -l label]`);
+  if (more !== undefined)
+    misused(`top ${resource.slice(0, -1)}`, `${resource.slice(0, -1)} [NAME | -l label]`);
   if (!['', 'cpu', 'memory'].includes(shell.text('sort-by')))
     fatal('--sort-by accepts only cpu or memory');
   if (name !== undefined && shell.text('selector') !== '')
     fatal('only one of NAME or --selector can be provided');
-  const { groups } = yield* must<{ groups: { name: string }[] }>(shell, { method: 'GET', path: '/apis' });
+  const { groups } = yield* must<{ groups: { name: string }[] }>(shell, {
+    method: 'GET',
+    path: '/apis',
+  });
   if (!groups.some((one) => METRICS.startsWith(`${one.name}/`))) fatal('Metrics API not available');
   function* read<T>(apiVersion: string): Program<readonly T[]> {
     const path = pathOf({ apiVersion, resource }, { namespace });
     if (name !== undefined)
-      return [yield* must<T>(shell, { method: 'GET', path: `${path}/${encodeURIComponent(name)}` })];
+      return [
+        yield* must<T>(shell, { method: 'GET', path: `${path}/${encodeURIComponent(name)}` }),
+      ];
     const query = `labelSelector=${encodeURIComponent(shell.text('selector'))}`;
     return (yield* must<{ items: T[] }>(shell, { method: 'GET', path: `${path}?${query}` })).items;
   }
@@ -80,22 +86,34 @@ function* topNodes(shell: Shell): Program {
   const nodes = new Map(objects.map((one) => [one.metadata.name, one as Node]));
   const uses = samples.map(({ metadata: { name }, usage }) => ({ name, use: useOf(usage) }));
   const rows = ranked(shell, uses).map(({ name, use }) => {
-    const room = useOf(nodes.get(name)?.status?.[shell.isOn('show-capacity') ? 'capacity' : 'allocatable']);
+    const room = useOf(
+      nodes.get(name)?.status?.[shell.isOn('show-capacity') ? 'capacity' : 'allocatable'],
+    );
     nodes.delete(name);
     const share = (of: keyof Use) => `${room[of] && Math.floor((use[of] / room[of]) * 100)}%`;
     const [cpu, memory] = cellsOf(use);
     return [name, cpu, share('cpu'), memory, share('memory')];
   });
   const silent = [...nodes.keys()].map((name) => [name, ...Array<string>(4).fill('<unknown>')]);
-  printUse(shell, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], [...rows, ...silent]);
+  printUse(
+    shell,
+    ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'],
+    [...rows, ...silent],
+  );
 }
 
 function* topPods(shell: Shell): Program {
   const [isEverywhere, isApart] = [shell.isOn('all-namespaces'), shell.isOn('containers')];
-  const { objects, samples } = yield* sampled<PodMetrics>(shell, 'pods', isEverywhere ? undefined : shell.namespace);
+  const { objects, samples } = yield* sampled<PodMetrics>(
+    shell,
+    'pods',
+    isEverywhere ? undefined : shell.namespace,
+  );
   if (samples.length === 0 && objects.length > 0) fatal('metrics not available yet');
   if (samples.length === 0)
-    return shell.err(`No resources found${isEverywhere ? '' : ` in ${shell.namespace} namespace.`}\n`);
+    return shell.err(
+      `No resources found${isEverywhere ? '' : ` in ${shell.namespace} namespace.`}\n`,
+    );
   const pods = samples.map(({ metadata, containers }) => {
     const parts = containers.map(({ name, usage }) => ({ name, use: useOf(usage) }));
     return { metadata, parts, use: totalOf(parts.map(({ use }) => use)) };
@@ -121,11 +139,16 @@ function* podCalled(shell: Shell, written: string, fail: Shell['fail'] = fatal):
   if (found === undefined) return fatal('no objects passed');
   if (found.kind.kind === 'Pod') return found.object as Pod;
   const { selector } = (found.object as Partial<Deployment>).spec ?? {};
-  const text = selectorText(found.kind.kind === 'Service' ? { matchLabels: Object(selector) } : selector);
+  const text = selectorText(
+    found.kind.kind === 'Service' ? { matchLabels: Object(selector) } : selector,
+  );
   if (selector === undefined || text === '')
-    fatal(`cannot attach to *v1.${found.kind.kind}: selector for *v1.${found.kind.kind} not implemented`);
+    fatal(
+      `cannot attach to *v1.${found.kind.kind}: selector for *v1.${found.kind.kind} not implemented`,
+    );
   const pods = yield* podsOf(shell, text);
-  const rank = ({ spec, status }: Pod) => Number(!spec.nodeName) + Number(status.phase !== 'Running');
+  const rank = ({ spec, status }: Pod) =>
+    Number(!spec.nodeName) + Number(status.phase !== 'Running');
   const age = ({ metadata }: Pod) => parseTime(metadata.creationTimestamp);
   return (
     pods.toSorted((a, b) => rank(a) - rank(b) || age(a) - age(b))[0] ??
@@ -143,7 +166,13 @@ function containerNames({ spec }: Pod): string[] {
 }
 
 /** The server decides whether one may, and answers for a pod without a node; what a kubelet would serve it does not find. */
-function* reach(shell: Shell, { metadata: { namespace, name } }: Pod, sub: string, what: string, instead: string): Program {
+function* reach(
+  shell: Shell,
+  { metadata: { namespace, name } }: Pod,
+  sub: string,
+  what: string,
+  instead: string,
+): Program {
   const heard = yield* attempt(shell, {
     method: sub === 'log' ? 'GET' : 'POST',
     path: pathOf(PODS, { namespace, name, sub }),
@@ -156,7 +185,10 @@ function* logs(shell: Shell): Program {
   const [written, container = shell.text('container'), more] = shell.args;
   const selector = shell.text('selector');
   if (more !== undefined || (written === undefined && selector === ''))
-    misused('logs', "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command");
+    misused(
+      'logs',
+      "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command",
+    );
   if (written !== undefined && selector !== '')
     misused('logs', 'only a selector (-l) or a POD name is allowed');
   const fail: Shell['fail'] = (fault) =>
@@ -165,28 +197,46 @@ function* logs(shell: Shell): Program {
         ? `error from server (NotFound): ${fault.status.message} in namespace "${shell.namespace}"`
         : fault,
     );
-  const pods = written === undefined ? yield* podsOf(shell, selector) : [yield* podCalled(shell, written, fail)];
+  const pods =
+    written === undefined
+      ? yield* podsOf(shell, selector)
+      : [yield* podCalled(shell, written, fail)];
   if (pods.length === 0) shell.err(`No resources found in ${shell.namespace} namespace.\n`);
   for (const pod of pods) {
     const { name } = pod.metadata;
     if (container !== '' && !containerNames(pod).includes(container))
       fatal(`container ${container} is not valid for pod ${name}`);
-    yield* reach(shell, pod, 'log', 'what containers print', `kubectl describe pod ${name} tells how they have fared`);
+    yield* reach(
+      shell,
+      pod,
+      'log',
+      'what containers print',
+      `kubectl describe pod ${name} tells how they have fared`,
+    );
   }
 }
 
 function* enter(shell: Shell, sub: 'exec' | 'attach'): Program {
   const [written, more] = shell.args;
   if (sub === 'exec' && more !== undefined)
-    misused('exec', 'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead');
+    misused(
+      'exec',
+      'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
+    );
   if (written === undefined)
-    return fatal(sub === 'exec' ? 'pod, type/name or --filename must be specified' : 'at least 1 argument is required for attach');
+    return fatal(
+      sub === 'exec'
+        ? 'pod, type/name or --filename must be specified'
+        : 'at least 1 argument is required for attach',
+    );
   if (sub === 'exec' && shell.rest.length === 0)
     fatal('you must specify at least one command for the container');
   const pod = yield* podCalled(shell, more === undefined ? written : `${written}/${more}`);
   const [{ phase }, container] = [pod.status, shell.text('container')];
   if (phase === 'Succeeded' || phase === 'Failed')
-    fatal(`cannot ${sub === 'exec' ? 'exec into' : 'attach'} a container in a completed pod; current phase is ${phase}`);
+    fatal(
+      `cannot ${sub === 'exec' ? 'exec into' : 'attach'} a container in a completed pod; current phase is ${phase}`,
+    );
   if (container !== '' && !containerNames(pod).includes(container))
     fatal(`container ${container} not found in pod ${pod.metadata.name}`);
   // Where it ends in "not modelled", no prompt is promised.
@@ -208,7 +258,12 @@ function* forward(shell: Shell): Program {
 }
 
 const TOP_FLAGS: Flags = { 'selector,l': 'text', 'sort-by': 'text', 'no-headers': 'switch' };
-const SESSION_FLAGS: Flags = { 'container,c': 'text', 'stdin,i': 'switch', 'tty,t': 'switch', 'quiet,q': 'switch' };
+const SESSION_FLAGS: Flags = {
+  'container,c': 'text',
+  'stdin,i': 'switch',
+  'tty,t': 'switch',
+  'quiet,q': 'switch',
+};
 
 export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
   {
@@ -239,7 +294,14 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
       ...{ 'previous,p': 'switch', since: 'text', timestamps: 'switch', prefix: 'switch' },
       'all-containers': 'switch',
     },
-    lacks: ['all-pods', 'since-time', 'limit-bytes', 'ignore-errors', 'max-log-requests', 'pod-running-timeout'],
+    lacks: [
+      'all-pods',
+      'since-time',
+      'limit-bytes',
+      'ignore-errors',
+      'max-log-requests',
+      'pod-running-timeout',
+    ],
     run: logs,
   },
   ...(['exec', 'attach'] as const).map(

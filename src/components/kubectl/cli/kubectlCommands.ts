@@ -1,11 +1,11 @@
-import { WAIT } from './waitCommand';
 import { AUTH_COMMANDS } from './authCommands';
 import { CONTAINER_COMMANDS } from './containerCommands';
-import { MARK_COMMANDS } from './markCommands';
 import { GET } from './getCommand';
+import { MARK_COMMANDS } from './markCommands';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { SET_COMMANDS } from './setCommands';
+import { WAIT } from './waitCommand';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [

@@ -192,8 +192,7 @@ function* history(shell: Shell): Program {
       for (const { record, template } of shown) {
         const { spec } = found.object as StatefulSet;
         const object = record ?? { ...found.object, spec: { ...spec, template } };
-        const kind = record ? { ...found.kind, singular: 'replicaset' } : found.kind;
-        shell.out(formatted(shell, kind, object));
+        shell.out(formatted(shell, found.kind, object));
       }
     else if (first === undefined) shell.out(`${title} \nNo rollout history found.\n`);
     else if (revision > 0)

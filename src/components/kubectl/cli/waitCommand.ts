@@ -34,7 +34,9 @@ function hasValue(written: string): (object: KubeObject) => boolean {
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     );
   if (value === '')
-    fatal("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3");
+    fatal(
+      "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+    );
   if (field === '') fatal('jsonpath expression cannot be empty');
   const path = parseField(field);
   if (path instanceof Flaw) return fatal(path.text);
