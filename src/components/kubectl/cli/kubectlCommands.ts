@@ -1,9 +1,15 @@
+import { APPLY_COMMANDS } from './applyCommands';
 import { AUTH_COMMANDS } from './authCommands';
 import { CONTAINER_COMMANDS } from './containerCommands';
+import { ACCESS_GENERATORS } from './createAccess';
+import { CREATE_COMMANDS } from './createCommands';
+import { DELETE_COMMAND } from './deleteCommand';
+import { EDIT_COMMANDS } from './editCommands';
 import { GET } from './getCommand';
 import { MARK_COMMANDS } from './markCommands';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
+import { RUN_COMMANDS } from './runCommands';
 import { SET_COMMANDS } from './setCommands';
 import { WAIT } from './waitCommand';
 
@@ -16,15 +22,6 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...AUTH_COMMANDS,
   ...CONTAINER_COMMANDS,
   GET,
-import { APPLY_COMMANDS } from './applyCommands';
-import { ACCESS_GENERATORS } from './createAccess';
-import { CREATE_COMMANDS } from './createCommands';
-import { DELETE_COMMAND } from './deleteCommand';
-import { EDIT_COMMANDS } from './editCommands';
-import { RUN_COMMANDS } from './runCommands';
-
-/** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
-export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...APPLY_COMMANDS,
   ...CREATE_COMMANDS,
   ...ACCESS_GENERATORS,
