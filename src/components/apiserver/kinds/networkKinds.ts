@@ -33,7 +33,7 @@ import { portCauses } from './podRules';
 
 const NETWORKING = { apiVersion: 'networking.k8s.io/v1', renewed: hasOtherSpec };
 
-interface Ingress extends KubeObject, Pick<Service, 'status'> {
+export interface Ingress extends KubeObject, Pick<Service, 'status'> {
   readonly spec: {
     readonly ingressClassName?: string;
     readonly defaultBackend?: Backend;
@@ -182,7 +182,7 @@ function referenceCauses({ apiGroup, kind, name }: Reference, field: string): Ca
   ];
 }
 
-interface IngressClass extends KubeObject {
+export interface IngressClass extends KubeObject {
   readonly spec: { readonly controller?: string; readonly parameters?: Reference };
 }
 
@@ -223,7 +223,7 @@ function parameterCauses(parameters: Reference): Causes {
   ];
 }
 
-interface Policy extends KubeObject {
+export interface Policy extends KubeObject {
   readonly spec: {
     readonly podSelector: LabelSelector;
     readonly policyTypes: readonly string[];

@@ -72,7 +72,7 @@ function statusOf({ spec, status }: Node): string {
 
 const ROLE = 'node-role.kubernetes.io/';
 
-function rolesOf(labels: Labels): readonly string[] {
+export function rolesOf(labels: Labels): readonly string[] {
   const roles = Object.entries(labels).flatMap(([key, value]) => {
     if (key.startsWith(ROLE)) return key.length > ROLE.length ? [key.slice(ROLE.length)] : [];
     return key === 'kubernetes.io/role' && value !== '' ? [value] : [];

@@ -1,7 +1,8 @@
+import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import type { KubectlCommand } from './program';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
-export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [];
+export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [...DESCRIBE_COMMANDS];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
 export const LEFT_OUT: Readonly<Record<string, string>> = {
