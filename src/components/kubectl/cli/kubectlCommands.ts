@@ -7,6 +7,7 @@ import { DELETE_COMMAND } from './deleteCommand';
 import { EDIT_COMMANDS } from './editCommands';
 import { GET } from './getCommand';
 import { MARK_COMMANDS } from './markCommands';
+import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { RUN_COMMANDS } from './runCommands';
@@ -28,6 +29,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...RUN_COMMANDS,
   ...EDIT_COMMANDS,
   DELETE_COMMAND,
+  ...DESCRIBE_COMMANDS,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
