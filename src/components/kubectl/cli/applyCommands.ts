@@ -1,6 +1,7 @@
 import { structuredPatch } from 'diff';
 import { isSameJson } from '../../../kernel/json';
 import type { Ask } from '../../../kube/client/apiClient';
+import { timestamp } from '../../../kube/time';
 import type { KubeObject } from '../../../kube/types';
 import { LAST_APPLIED } from '../../apiserver/sim/fields/managers';
 import { isFields } from '../../apiserver/sim/patching';
@@ -265,7 +266,9 @@ function* differenceOf(shell: Shell, one: Written): Program<string> {
   const { hunks } = structuredPatch('', '', from, to, '', '', { context: 3 });
   if (hunks.length === 0) return '';
   const file = [kind.apiVersion.replace('/', '.'), kind.kind, namespace, name].join('.');
-  const time = new Date(shell.now()).toISOString().replace('T', ' ').replace('Z', '000000 +0000');
+  const time = timestamp(0, Math.round(shell.now() * 1_000))
+    .replace('T', ' ')
+    .replace('Z', '.000000000 +0000');
   const range = (start: number, lines: number) =>
     lines === 1 ? start : `${lines === 0 ? start - 1 : start},${lines}`;
   return [

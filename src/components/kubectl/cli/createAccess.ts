@@ -62,14 +62,12 @@ function* role(shell: Shell): Program<Fields | null> {
     );
   }
   const resourceNames = some([...new Set(shell.list('resource-name'))]);
-  const rules = [...byGroup.keys()]
-    .sort()
-    .map((group) => ({
-      apiGroups: [group],
-      resources: [...(byGroup.get(group) ?? [])],
-      resourceNames,
-      verbs,
-    }));
+  const rules = [...byGroup.keys()].sort().map((group) => ({
+    apiGroups: [group],
+    resources: [...(byGroup.get(group) ?? [])],
+    resourceNames,
+    verbs,
+  }));
   return { rules: [...rules, ...(urls.length > 0 ? [{ nonResourceURLs: urls, verbs }] : [])] };
 }
 

@@ -15,13 +15,15 @@ const FORMATS =
 /** `jsonpath={.a}` in its two parts; the second is read from a file, or from `--template`, where that is meant. */
 export function outputOf(shell: Shell): [format: string, argument: string] {
   const given = shell.text('output') || (shell.has('template') ? 'go-template' : '');
-  const [, format = '', argument = shell.text('template')] = /^([^=]*)(?:=(.*))?$/s.exec(given) ?? [];
+  const [, format = '', argument = shell.text('template')] =
+    /^([^=]*)(?:=(.*))?$/s.exec(given) ?? [];
   if (!/^(jsonpath-|go-template-|template|custom-columns-)file$/.test(format) || argument === '')
     return [format, argument];
   const text = shell.read(argument);
   return [
     format,
-    text ?? fatal(`error reading --template ${argument}, open ${argument}: no such file or directory`),
+    text ??
+      fatal(`error reading --template ${argument}, open ${argument}: no such file or directory`),
   ];
 }
 

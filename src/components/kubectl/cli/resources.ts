@@ -1,4 +1,4 @@
-import { parseAllDocuments } from 'yaml';
+import { parseAllDocuments, type YAMLError } from 'yaml';
 import { pathOf } from '../../../kube/api';
 import type { KubeList, KubeObject } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
@@ -165,8 +165,7 @@ export function documentsOf(shell: Shell, file: string, text: string): Manifest[
   })) {
     try {
       const [error] = document.errors;
-      if (error !== undefined)
-        throw new Error(`line ${error.linePos?.[0].line}: ${error.message.split(' at line')[0]}`);
+      if (error !== undefined) throw new Error(yamlFault(error, text));
       const value: unknown = JSON.parse(JSON.stringify(document.toJS() ?? null));
       if (value === null) continue;
       if (!isFields(value)) throw new Error('a document must be a mapping');
@@ -181,6 +180,16 @@ export function documentsOf(shell: Shell, file: string, text: string): Manifest[
     }
   }
   return manifests;
+}
+
+/** The two slips of indentation that everybody makes are told in the words of Go's parser, the others in our library's. */
+function yamlFault({ code, pos, linePos, message }: YAMLError, text: string): string {
+  const line = linePos?.[0].line ?? 1;
+  if (code === 'TAB_AS_INDENT') return `line ${line}: found character that cannot start any token`;
+  if (code !== 'BLOCK_AS_IMPLICIT_KEY') return `line ${line}: ${message.split(' at line')[0]}`;
+  // Go stumbles only at the colon.
+  const [key = ''] = text.slice(pos[0]).split(/:\s/, 1);
+  return `line ${line + key.split('\n').length - 1}: mapping values are not allowed in this context`;
 }
 
 export const OUTPUT_FLAGS: Flags = {
