@@ -91,7 +91,8 @@ function* get(shell: Shell): Program {
     fatal(`--output-watch-events option can only be used with --watch or --watch-only${HINT}`);
   const targets = yield* targetsOf(shell);
   if (targets.some(({ name }) => name !== '') && !has('filename')) {
-    if (text('field-selector') !== '') fatal('name cannot be provided when a selector is specified');
+    if (text('field-selector') !== '')
+      fatal('name cannot be provided when a selector is specified');
     if (isOn('all-namespaces') && targets.some(({ kind }) => kind.isNamespaced))
       fatal('a resource cannot be retrieved by name across all namespaces');
   }
@@ -113,7 +114,10 @@ function* get(shell: Shell): Program {
     const read = yield* sheetOf(shell, target, isTable);
     if ('rows' in read) {
       const last = sheets.at(-1);
-      if (last?.kind.resource === read.kind.resource && last.kind.apiVersion === read.kind.apiVersion)
+      if (
+        last?.kind.resource === read.kind.resource &&
+        last.kind.apiVersion === read.kind.apiVersion
+      )
         sheets[sheets.length - 1] = { ...last, rows: [...last.rows, ...read.rows] };
       else sheets.push(read);
     } else if (!isOn('ignore-not-found') || read.status?.reason !== 'NotFound') {
@@ -143,7 +147,9 @@ function* get(shell: Shell): Program {
 function* raw(shell: Shell): Program {
   const path = shell.text('raw');
   if (shell.isOn('watch') || shell.isOn('watch-only') || shell.has('selector'))
-    fatal('--raw may not be specified with other flags that filter the server request or alter the output');
+    fatal(
+      '--raw may not be specified with other flags that filter the server request or alter the output',
+    );
   if (shell.has('output')) fatal(`--raw and --output are mutually exclusive${HINT}`);
   if (!path.startsWith('/'))
     fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request${HINT}`);
@@ -211,7 +217,11 @@ function sheetIn(kind: Kind, body: unknown, isList: boolean): Sheet {
   if (apiVersion === 'meta.k8s.io/v1' && columns) return { kind, columns, rows: rows as Row[] };
   // The items of a list do not say what they are.
   const objects = isList
-    ? (body as KubeList).items.map((one) => ({ ...one, apiVersion: kind.apiVersion, kind: kind.kind }))
+    ? (body as KubeList).items.map((one) => ({
+        ...one,
+        apiVersion: kind.apiVersion,
+        kind: kind.kind,
+      }))
     : [body as KubeObject];
   return { kind, rows: objects.map((object) => ({ object })) };
 }

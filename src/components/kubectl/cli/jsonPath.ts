@@ -116,7 +116,8 @@ function actionIn(text: string): [Action, string] {
       if (action.at(-1) === descend) flaw('invalid multiple recursive descent');
       action.push(descend, ...(/^\w/.test(rest) ? [field(name())] : []));
     } else if (take(/^\./)) action.push(field(name()));
-    else if (take(/^\[/)) action.push(brackets(take(/^([^\]\n]*)\]/) ?? flaw('unterminated array')));
+    else if (take(/^\[/))
+      action.push(brackets(take(/^([^\]\n]*)\]/) ?? flaw('unterminated array')));
     else if (/^["']/.test(rest)) {
       const quoted = take(/^(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')/);
       const inner = (quoted ?? flaw('unterminated quoted string')).slice(1, -1);

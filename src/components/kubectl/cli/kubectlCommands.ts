@@ -1,10 +1,9 @@
 import { GET } from './getCommand';
 import type { KubectlCommand } from './program';
+import { SERVER_FACTS } from './serverFacts';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
-export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
-  GET,
-];
+export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [GET, ...SERVER_FACTS];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
 export const LEFT_OUT: Readonly<Record<string, string>> = {
@@ -15,4 +14,6 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   plugin: '',
   completion: 'press Tab',
   certificate: '',
+  'config set-cluster': 'there is one cluster',
+  'config set-credentials': 'try --as or --token',
 };

@@ -1,9 +1,10 @@
 import type { Ask } from '../../../kube/client/apiClient';
-import { suggestion } from '../../suggest';
+import { nearest } from '../../suggest';
 import { type Fault, ownWords, printComplaints } from '../sim/complaints';
 import { spoken } from '../verbs';
 import { KUBECTL_COMMANDS, LEFT_OUT } from './kubectlCommands';
 import {
+  CONTEXT_NAMESPACE,
   Fatal,
   type Flags,
   fatal,
@@ -36,8 +37,10 @@ const GLOBALS_LACKED = [
   'as-uid',
 ];
 
-/** The file in which `kubectl config set-context` keeps the namespace. */
-export const CONTEXT_NAMESPACE = '.kube/namespace';
+/** All that the real one has, in the order in which it suggests them. */
+const REAL_NAMES =
+  'create expose run set explain get edit delete rollout scale autoscale certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion config plugin version api-versions api-resources';
+const MEANT: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
 
 /** Runs one command; returns its exit code. */
 export function* kubectl(words: readonly string[], machine: Machine): Program<number> {
@@ -131,8 +134,11 @@ function strange(words: readonly string[], { out, err }: Machine): number {
     fatal(
       `unknown command "${second}" for "kubectl ${first}"; there is ${family.map(({ name }) => name).join(', ')}`,
     );
-  const names = [...new Set(KUBECTL_COMMANDS.map(({ name }) => name.split(' ')[0] ?? ''))];
-  err(`error: unknown command "${first}" for "kubectl"\n\n${suggestion(first, names)}\n`);
+  const near = REAL_NAMES.split(' ').filter(
+    (name) => name.startsWith(first) || MEANT[first] === name || nearest(first, [name], 2) !== null,
+  );
+  const hint = near.length === 0 ? '' : `\n\nDid you mean this?\n\t${near.join('\n\t')}`;
+  err(`error: unknown command "${first}" for "kubectl"${hint}\n`);
   return 1;
 }
 

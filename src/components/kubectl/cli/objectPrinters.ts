@@ -1,5 +1,6 @@
-import type { KubeObject } from '../../../kube/types';
+import type { KubeObject, Pod } from '../../../kube/types';
 import { groupOf } from '../../apiserver/sim/status';
+import { parseGoTemplate } from './goTemplate';
 import { goJson, goSyntax, goYaml } from './goValues';
 import { Flaw, findAll, foundText, parseJsonPath } from './jsonPath';
 import { fatal, type Shell } from './program';
@@ -15,18 +16,34 @@ const FORMATS =
 /** `jsonpath={.a}` in its two parts; the second is read from a file, or from `--template`, where that is meant. */
 export function outputOf(shell: Shell): [format: string, argument: string] {
   const given = shell.text('output') || (shell.has('template') ? 'go-template' : '');
-  const [, format = '', argument = shell.text('template')] = /^([^=]*)(?:=(.*))?$/s.exec(given) ?? [];
+  const [, format = '', argument = shell.text('template')] =
+    /^([^=]*)(?:=(.*))?$/s.exec(given) ?? [];
   if (!/^(jsonpath-|go-template-|template|custom-columns-)file$/.test(format) || argument === '')
     return [format, argument];
   const text = shell.read(argument);
   return [
     format,
-    text ?? fatal(`error reading --template ${argument}, open ${argument}: no such file or directory`),
+    text ??
+      fatal(`error reading --template ${argument}, open ${argument}: no such file or directory`),
   ];
 }
 
 /** `more` = the command's own formats, for the complaint about one that nobody knows. */
 export function printerOf(shell: Shell, more: readonly string[] = []): Printer {
+  const print = plainPrinter(shell, more);
+  return (value) => print(onWire(value));
+}
+
+/** Nobody probes a pod's conditions, and Go writes a time that is none as null; the model does not store that. */
+function onWire(value: Printed): object {
+  if (value.kind === 'List' && value.items) return { ...value, items: value.items.map(onWire) };
+  const { status } = value as Partial<Pod>;
+  if (value.kind !== 'Pod' || !Array.isArray(status?.conditions)) return value;
+  const conditions = status.conditions.map((one) => ({ lastProbeTime: null, ...one }));
+  return { ...value, status: { ...status, conditions } };
+}
+
+function plainPrinter(shell: Shell, more: readonly string[]): Printer {
   const [format, template] = outputOf(shell);
   const shown = (value: object) => (shell.isOn('show-managed-fields') ? value : unmanaged(value));
   if (format.toLowerCase() === 'json') return (value) => `${goJson(shown(value), '    ')}\n`;
@@ -39,7 +56,7 @@ export function printerOf(shell: Shell, more: readonly string[] = []): Printer {
     );
   if (template === '') fatal('template format specified but no template given');
   const isStrict = !shell.isOn('allow-missing-template-keys', true);
-  if (!format.startsWith('jsonpath')) return fatal('Orrery does not model -o go-template');
+  if (!format.startsWith('jsonpath')) return templatePrinter(template, isStrict);
   const path = parseJsonPath(template);
   if (path instanceof Flaw) return fatal(`error parsing jsonpath ${template}, ${path.text}`);
   return (value) => {
@@ -51,6 +68,20 @@ export function printerOf(shell: Shell, more: readonly string[] = []): Printer {
     return found
       .map(format === 'jsonpath-as-json' ? (one) => `${goJson(one, '    ')}\n` : foundText)
       .join('');
+  };
+}
+
+function templatePrinter(template: string, isStrict: boolean): Printer {
+  const fill = parseGoTemplate(template, isStrict);
+  if (fill instanceof Flaw)
+    return fatal(`error parsing template ${template}, template: output:1: ${fill.text}`);
+  return (value) => {
+    const text = fill(value);
+    return text instanceof Flaw
+      ? fatal(
+          `error executing template ${JSON.stringify(template)}: template: output:1: ${text.text}`,
+        )
+      : text;
   };
 }
 

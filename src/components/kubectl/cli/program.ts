@@ -67,6 +67,9 @@ export interface Shell {
   files(): readonly string[];
 }
 
+/** The file in which `kubectl config set-context` keeps the namespace. */
+export const CONTEXT_NAMESPACE = '.kube/namespace';
+
 /** Ends a command; caught by the shell. */
 export class Fatal {
   constructor(readonly fault: Fault) {}

@@ -1,5 +1,6 @@
 import { parseAllDocuments } from 'yaml';
 import { pathOf } from '../../../kube/api';
+import { microTime } from '../../../kube/time';
 import type { KubeList, KubeObject } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
@@ -23,8 +24,28 @@ import {
 
 /** By any of its names; for one that is not built in the server is asked. */
 export function* kindCalled(shell: Shell, written: string): Program<Kind> {
-  const found = yield* discovered(terminalOf(shell), isCalled(written));
+  if (shell.has('token')) yield* admitted(shell);
+  // `deployments.v1.apps`.
+  const [, type, version, group = ''] = /^([^.]+)\.(v\d\w*)\.(.*)$/.exec(written) ?? [];
+  const found = yield* discovered(terminalOf(shell), (kind) =>
+    type === undefined
+      ? isCalled(written)(kind)
+      : isCalled(type)(kind) && kind.apiVersion === `${group}${group && '/'}${version}`,
+  );
   return found ?? fatal(`the server doesn't have a resource type "${written.split('.')[0]}"`);
+}
+
+/** With a token that nobody knows, kubectl does not get as far as its request: discovery fails, five times. */
+function* admitted(shell: Shell): Program {
+  const why = 'the server has asked for the client to provide credentials';
+  for (let i = 0; i < 5; i += 1) {
+    if ((yield* attempt(shell, { method: 'GET', path: '/api' })).code !== 401) return;
+    const time = microTime(0, Math.round(shell.now() * 1_000));
+    shell.err(
+      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${why}"\n`,
+    );
+  }
+  fatal(`You must be logged in to the server (${why})`);
 }
 
 /** `name` '' = all of the kind that the selectors choose; `namespace` undefined = it has none, or all are meant. */
