@@ -13,6 +13,7 @@ import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { RUN_COMMANDS } from './runCommands';
 import { SET_COMMANDS } from './setCommands';
 import { WAIT } from './waitCommand';
+import { SERVER_FACTS } from './serverFacts';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
@@ -30,6 +31,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...EDIT_COMMANDS,
   DELETE_COMMAND,
   ...DESCRIBE_COMMANDS,
+  ...SERVER_FACTS,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
@@ -44,4 +46,6 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'auth reconcile': 'try kubectl apply',
   'set selector': 'try kubectl patch',
   'set subject': 'try kubectl patch',
+  'config set-cluster': 'there is one cluster',
+  'config set-credentials': 'try --as or --token',
 };
