@@ -1,7 +1,5 @@
-import type { Micros } from '../../../kernel/types';
 import type { Ask } from '../../../kube/client/apiClient';
 import type { KubeObject } from '../../../kube/types';
-import { goDuration, whole } from '../../apiserver/flags';
 import { refusedWith } from '../sim/complaints';
 import { STRATEGIC } from '../sim/errands';
 import { type Fields, patchFor } from '../sim/threeWayPatch';
@@ -21,25 +19,6 @@ import {
 /** What the commands share that change a little of objects that are there already. */
 
 export const MERGE = { 'content-type': 'application/merge-patch+json' };
-
-export function misused(command: string, text: string): never {
-  return fatal(`${text}\nSee 'kubectl ${command} -h' for help and examples`);
-}
-
-function numberFlag(shell: Shell, flag: string, read: (text: string) => number | Error): number {
-  const value = read(shell.text(flag));
-  return typeof value === 'number'
-    ? value
-    : fatal(`invalid argument "${shell.text(flag)}" for "--${flag}" flag: ${value.message}`);
-}
-
-export function wholeFlag(shell: Shell, flag: string, otherwise: number): number {
-  return shell.has(flag) ? numberFlag(shell, flag, whole) : otherwise;
-}
-
-export function durationFlag(shell: Shell, flag: string, otherwise: Micros): Micros {
-  return shell.has(flag) ? numberFlag(shell, flag, goDuration) : otherwise;
-}
 
 /** `pod web a=1 b-`: the objects, and then what is to change of them (GetResourcesAndPairs). */
 export function objectsAndPairs({ args }: Shell, what: string): [string[], string[]] {
@@ -66,8 +45,6 @@ export function* meant(shell: Shell, args: readonly string[], mayBeAll = false):
         ? 'resource name may not be empty'
         : 'resource(s) were provided, but no name was specified',
     );
-  if (isAll && args.length > 0 && targets.some(({ name }) => name !== ''))
-    fatal("setting 'all' parameter but found a non empty resource name");
   return targets;
 }
 
@@ -120,7 +97,7 @@ export function* alter(shell: Shell, found: Found, change: Alteration): Program 
     ...(change.patch ?? { headers: STRATEGIC, body: difference(found, wanted) }),
   });
   if (heard.error === '') printDone(shell, found.kind, heard.body as KubeObject, done);
-  else shell.fail(failing === undefined ? refusedWith(heard) : `${failing}: ${heard.error}`);
+  else shell.fail(failing === undefined ? refusedWith(heard) : `${failing} ${heard.error}`);
 }
 
 /** Runs an errand of the scenario's verbs with its requests in other hands: so it gets flags that lessons need not fetch. */

@@ -2,7 +2,7 @@ import { groupOf } from '../../apiserver/sim/status';
 import { discovered, isCalled } from '../sim/errands';
 import { printerOf } from './objectPrinters';
 import { fatal, type KubectlCommand, must, type Program, type Shell, terminalOf } from './program';
-import { tabulated } from './resources';
+import { isAdmitted, tabulated } from './resources';
 
 /** What the server says of whoever asks (kubectl pkg/cmd/auth). */
 
@@ -44,7 +44,10 @@ function* canI(shell: Shell): Program {
   if (isUrl && subresource !== '') fatal('--subresource can not be used with NonResourceURL');
   if (!isUrl) {
     const [type = '', ...name] = what.split('/');
-    const kind = type === '*' ? undefined : yield* discovered(terminalOf(shell), isCalled(type));
+    const kind =
+      type === '*' || !(yield* isAdmitted(shell, 2))
+        ? undefined
+        : yield* discovered(terminalOf(shell), isCalled(type));
     const [resource = '', ...rest] = type.toLowerCase().split('.');
     const group = kind ? groupOf(kind.apiVersion) : rest.join('.');
     const within = group === '' ? '' : ` in group '${group}'`;

@@ -5,7 +5,6 @@ import { parseTime } from '../../../kube/time';
 import type { Deployment, KubeList, Node, Pod } from '../../../kube/types';
 import { selectorText } from '../../apiserver/kinds/columns';
 import { refusedWith } from '../sim/complaints';
-import { misused } from './altering';
 import {
   attempt,
   type Flags,
@@ -17,6 +16,7 @@ import {
   type Shell,
 } from './program';
 import { objectsOf, tabulated, targetsOf } from './resources';
+import { misused } from './writes';
 
 /**
  * What looks into containers (kubectl pkg/cmd/top, logs, exec, attach, portforward). Their use is measured where the
@@ -132,7 +132,12 @@ function* topPods(shell: Shell): Program {
 }
 
 /** The pod of that name, or one of the workload's or the Service's: a running one first. */
-function* podCalled(shell: Shell, written: string, fail: Shell['fail'] = fatal): Program<Pod> {
+function* podCalled(
+  shell: Shell,
+  written: string,
+  doing = 'attach to',
+  fail: Shell['fail'] = fatal,
+): Program<Pod> {
   const targets = yield* targetsOf(shell, written.includes('/') ? [written] : ['pods', written]);
   if (written === '') fatal('resource name may not be empty');
   const [found] = yield* objectsOf({ ...shell, fail }, targets);
@@ -142,10 +147,12 @@ function* podCalled(shell: Shell, written: string, fail: Shell['fail'] = fatal):
   const text = selectorText(
     found.kind.kind === 'Service' ? { matchLabels: Object(selector) } : selector,
   );
-  if (selector === undefined || text === '')
-    fatal(
-      `cannot attach to *v1.${found.kind.kind}: selector for *v1.${found.kind.kind} not implemented`,
-    );
+  const type = `*v1.${found.kind.kind}`;
+  const why =
+    found.kind.kind === 'Service'
+      ? `invalid service '${found.name}': Service is defined without a selector`
+      : `selector for ${type} not implemented`;
+  if (selector === undefined || text === '') fatal(`cannot ${doing} ${type}: ${why}`);
   const pods = yield* podsOf(shell, text);
   const rank = ({ spec, status }: Pod) =>
     Number(!spec.nodeName) + Number(status.phase !== 'Running');
@@ -200,7 +207,7 @@ function* logs(shell: Shell): Program {
   const pods =
     written === undefined
       ? yield* podsOf(shell, selector)
-      : [yield* podCalled(shell, written, fail)];
+      : [yield* podCalled(shell, written, 'get the logs from', fail)];
   if (pods.length === 0) shell.err(`No resources found in ${shell.namespace} namespace.\n`);
   for (const pod of pods) {
     const { name } = pod.metadata;

@@ -9,16 +9,8 @@ import { groupOf } from '../../apiserver/sim/status';
 import { sorted, urge } from '../sim/drain';
 import { STRATEGIC } from '../sim/errands';
 import type { Leaving } from '../types';
-import {
-  alter,
-  durationFlag,
-  MERGE,
-  misused,
-  objectsAndPairs,
-  present,
-  relayed,
-  wholeFlag,
-} from './altering';
+import { alter, MERGE, objectsAndPairs, present, relayed } from './altering';
+import { entriesOf } from './describe/describeLayout';
 import {
   attempt,
   type Flags,
@@ -38,6 +30,7 @@ import {
   printDone,
   WRITING_FLAGS,
 } from './resources';
+import { checked, durationOf, misused, noting, numberOf, type Writer } from './writes';
 
 /** Labels, annotations and taints; closing and emptying nodes (kubectl pkg/cmd/label, annotate, taint, drain). */
 
@@ -101,8 +94,8 @@ function* mark(shell: Shell, what: 'label' | 'annotation'): Program {
     if (isList) {
       const { apiVersion, kind } = found.kind;
       if (!isSingle)
-        shell.err(`Listing ${field} for ${kind}.${groupOf(apiVersion)}/${found.name}:\n`);
-      for (const [key, value] of Object.entries(wanted.metadata[field] ?? {}))
+        shell.out(`Listing ${field} for ${kind}.${groupOf(apiVersion)}/${found.name}:\n`);
+      for (const [key, value] of entriesOf(wanted.metadata[field]))
         shell.out(`${isSingle ? '' : ' '}${key}=${value}\n`);
       continue;
     }
@@ -163,7 +156,7 @@ function* taint(shell: Shell): Program {
   const both = removed.filter((one) => added.some(like(one)));
   if (both.length > 0)
     fatal(
-      `can not both modify and remove the following taint(s) in the same command: ${both.map(({ key, effect }) => `{"${key}":"${effect}"}`).join(', ')}`,
+      `can not both modify and remove the following taint(s) in the same command: ${both.map(({ key, effect }) => `${key}=${effect}`).join(', ')}`,
     );
   const [type = ''] = args[0]?.split('/') ?? [];
   if ((yield* kindCalled(shell, type)).kind !== 'Node')
@@ -181,8 +174,8 @@ function* taint(shell: Shell): Program {
       );
       continue;
     }
-    for (const { key, value, effect } of absent)
-      shell.fail(`taint "${key}${value ? `=${value}` : ''}${effect && `:${effect}`}" not found`);
+    for (const { key, effect } of absent)
+      shell.fail(`taint "${key}${effect && `:${effect}`}" not found`);
     if (absent.length > 0) continue;
     // New ones come first, and the list is sent whole.
     const kept = before.filter((one) => ![...added, ...removed].some((gone) => like(gone)(one)));
@@ -204,17 +197,18 @@ function* nodesOf(shell: Shell, command: string): Program<Found[]> {
     misused(command, `USAGE: ${command} NODE [flags]`);
   if (args.length > 0 && shell.text('selector') !== '')
     misused(command, 'cannot specify both a node name and a --selector option');
-  let hasFailed = false;
-  const fail: Shell['fail'] = (fault) => {
-    hasFailed = true;
-    shell.fail(fault);
-  };
+  const noted = noting(shell);
   const named = args.map((arg) => (arg.includes('/') ? arg : `nodes/${arg}`));
-  const found = yield* present({ ...shell, fail }, args.length === 0 ? ['nodes'] : named);
+  const found = yield* present(noted, args.length === 0 ? ['nodes'] : named);
   const other = found.find(({ kind }) => kind.kind !== 'Node');
-  if (other !== undefined) fatal(`expected resource of type node, got "${other.kind.resource}"`);
+  if (other !== undefined) {
+    const { apiVersion, resource } = other.kind;
+    fatal(
+      `expected resource of type node, got "${groupOf(apiVersion) ? '' : '/'}${apiVersion}, Resource=${resource}"`,
+    );
+  }
   // One name that is wrong stops it before anything is touched.
-  return hasFailed ? [] : found;
+  return noted.hasFailed() ? [] : found;
 }
 
 function* cordon(shell: Shell, nodes: readonly Found[], verb: 'cordon' | 'uncordon'): Program {
@@ -235,8 +229,8 @@ function* cordon(shell: Shell, nodes: readonly Found[], verb: 'cordon' | 'uncord
 }
 
 function* drain(shell: Shell): Program {
-  const timeout = durationFlag(shell, 'timeout', 0) / 1_000_000;
-  const grace = wholeFlag(shell, 'grace-period', -1);
+  const timeout = durationOf(shell, 'timeout') / 1_000_000;
+  const grace = numberOf(shell, 'grace-period', -1);
   if (typeof readSelector(shell.text('pod-selector')) === 'string')
     fatal('--pod-selector=<pod_selector> must be a valid label selector');
   const nodes = yield* nodesOf(shell, 'drain');
@@ -338,9 +332,9 @@ const MARKING_FLAGS: Flags = {
   local: 'switch',
 };
 const NODE_FLAGS: Flags = { 'selector,l': 'text', 'dry-run': 'optional' };
-const LACKED = ['kustomize', 'k', 'record', 'template', 'allow-missing-template-keys'];
+const LACKED = ['allow-missing-template-keys'];
 
-export const MARK_COMMANDS: readonly KubectlCommand[] = [
+const WRITERS: readonly Writer[] = [
   {
     name: 'label',
     about: 'Set labels of objects, or take them away',
@@ -362,7 +356,7 @@ export const MARK_COMMANDS: readonly KubectlCommand[] = [
     about: 'Set taints of nodes, or take them away',
     usage: 'nodes NAME KEY=VALUE:EFFECT… KEY[:EFFECT]-…',
     flags: { ...WRITING_FLAGS, 'selector,l': 'text', all: 'switch', overwrite: 'switch' },
-    lacks: ['validate', 'template', 'allow-missing-template-keys'],
+    lacks: ['validate', 'allow-missing-template-keys'],
     run: taint,
   },
   ...(['cordon', 'uncordon'] as const).map(
@@ -391,6 +385,9 @@ export const MARK_COMMANDS: readonly KubectlCommand[] = [
       timeout: 'text',
     },
     lacks: ['chunk-size', 'skip-wait-for-delete-timeout'],
+    numbers: ['grace-period'],
     run: drain,
   },
 ];
+
+export const MARK_COMMANDS = WRITERS.map(checked);

@@ -24,7 +24,7 @@ import {
 
 /** By any of its names; for one that is not built in the server is asked. */
 export function* kindCalled(shell: Shell, written: string): Program<Kind> {
-  if (shell.has('token')) yield* admitted(shell);
+  if (!(yield* isAdmitted(shell, 5))) fatal(`You must be logged in to the server (${UNKNOWN})`);
   // `deployments.v1.apps`.
   const [, type, version, group = ''] = /^([^.]+)\.(v\d\w*)\.(.*)$/.exec(written) ?? [];
   const found = yield* discovered(terminalOf(shell), (kind) =>
@@ -35,17 +35,19 @@ export function* kindCalled(shell: Shell, written: string): Program<Kind> {
   return found ?? fatal(`the server doesn't have a resource type "${written.split('.')[0]}"`);
 }
 
-/** With a token that nobody knows, kubectl does not get as far as its request: discovery fails, five times. */
-function* admitted(shell: Shell): Program {
-  const why = 'the server has asked for the client to provide credentials';
-  for (let i = 0; i < 5; i += 1) {
-    if ((yield* attempt(shell, { method: 'GET', path: '/api' })).code !== 401) return;
+const UNKNOWN = 'the server has asked for the client to provide credentials';
+
+/** With a token that nobody knows, kubectl does not get as far as its request: discovery fails, so many times. */
+export function* isAdmitted(shell: Shell, tries: number): Program<boolean> {
+  if (!shell.has('token')) return true;
+  for (let i = 0; i < tries; i += 1) {
+    if ((yield* attempt(shell, { method: 'GET', path: '/api' })).code !== 401) return true;
     const time = microTime(0, Math.round(shell.now() * 1_000));
     shell.err(
-      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${why}"\n`,
+      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${UNKNOWN}"\n`,
     );
   }
-  fatal(`You must be logged in to the server (${why})`);
+  return false;
 }
 
 /** `name` '' = all of the kind that the selectors choose; `namespace` undefined = it has none, or all are meant. */

@@ -14,7 +14,9 @@ import { mergePatched } from '../../apiserver/sim/patching';
 import { groupOf, qualified } from '../../apiserver/sim/status';
 import { nameOf } from '../sim/errands';
 import { undo } from '../sim/rollouts';
-import { alter, durationFlag, present, relayed, wholeFlag } from './altering';
+import { alter, present, relayed } from './altering';
+import { indented } from './describe/describeLayout';
+import { templateLines } from './describe/describePods';
 import { follow } from './following';
 import {
   attempt,
@@ -36,6 +38,7 @@ import {
   printDone,
   tabulated,
 } from './resources';
+import { checked, durationOf, noting, numberOf, type Writer } from './writes';
 
 /** `kubectl rollout` (kubectl pkg/cmd/rollout, pkg/polymorphichelpers). */
 
@@ -115,8 +118,8 @@ function ofStatefulSet({ metadata, spec, status }: StatefulSet): string {
 }
 
 function* status(shell: Shell): Program {
-  const timeout = durationFlag(shell, 'timeout', 0);
-  const revision = wholeFlag(shell, 'revision', 0);
+  const timeout = durationOf(shell, 'timeout');
+  const revision = numberOf(shell, 'revision');
   if (revision < 0) fatal(`revision must be a positive integer: ${revision}`);
   for (const found of yield* someOf(shell)) {
     if (!ROLLING.includes(found.kind.kind))
@@ -133,15 +136,9 @@ function* status(shell: Shell): Program {
 
 /** Says so where a selector has chosen nothing. */
 function* someOf(shell: Shell): Program<Found[]> {
-  let isSilent = true;
-  const all = yield* workloadsOf({
-    ...shell,
-    fail(fault) {
-      isSilent = false;
-      shell.fail(fault);
-    },
-  });
-  if (all.length === 0 && isSilent)
+  const noted = noting(shell);
+  const all = yield* workloadsOf(noted);
+  if (all.length === 0 && !noted.hasFailed())
     shell.err(`No resources found in ${shell.namespace} namespace.\n`);
   return all;
 }
@@ -179,7 +176,7 @@ function* revisionsOf(shell: Shell, { kind, namespace, object }: Found) {
 }
 
 function* history(shell: Shell): Program {
-  const revision = wholeFlag(shell, 'revision', 0);
+  const revision = numberOf(shell, 'revision');
   if (revision < 0) fatal(`revision must be a positive integer: ${revision}`);
   for (const found of yield* workloadsOf(shell)) {
     if (!ROLLING.includes(found.kind.kind))
@@ -204,12 +201,13 @@ function* history(shell: Shell): Program {
   }
 }
 
-function describedTemplate(_: Template): string {
-  return fatal('Orrery does not model this');
+/** With its tabs as they are: no tabwriter sets it. */
+function describedTemplate(template: Template): string {
+  return `${indented(templateLines(template), '').join('\n')}\n`;
 }
 
 function* rollBack(shell: Shell): Program {
-  const toRevision = wholeFlag(shell, 'to-revision', 0);
+  const toRevision = numberOf(shell, 'to-revision');
   const dryRun = dryRunOf(shell);
   if (toRevision < 0) fatal(`unable to find specified revision ${toRevision} in history`);
   for (const found of yield* workloadsOf(shell)) {
@@ -283,26 +281,27 @@ function* steer(shell: Shell, verb: 'pause' | 'resume' | 'restart'): Program {
         wanted,
         done,
         manager: 'kubectl-rollout',
-        failing: 'failed to patch',
+        failing: 'failed to patch:',
       });
   }
 }
 
 const FLAGS: Flags = { ...FILE_FLAGS, 'selector,l': 'text' };
-const lacks = ['kustomize', 'k', 'template', 'allow-missing-template-keys'];
+const lacks = ['allow-missing-template-keys'];
 const STEERING = {
   pause: 'Let a Deployment ignore changes of its template for now',
   resume: 'Let a paused Deployment go on',
   restart: 'Replace all pods of a workload, as a rollout',
 };
 
-export const ROLLOUT_COMMANDS: readonly KubectlCommand[] = [
+const WRITERS: readonly Writer[] = [
   {
     name: 'rollout status',
     about: 'Follow a rollout to its end',
     usage: 'TYPE/NAME [--timeout=DURATION]',
     flags: { ...FLAGS, 'watch,w': 'switch', revision: 'text', timeout: 'text' },
     lacks,
+    numbers: ['revision'],
     run: status,
   },
   {
@@ -311,6 +310,7 @@ export const ROLLOUT_COMMANDS: readonly KubectlCommand[] = [
     usage: 'TYPE/NAME [--revision=N]',
     flags: { ...FLAGS, ...OUTPUT_FLAGS, revision: 'text' },
     lacks,
+    numbers: ['revision'],
     run: history,
   },
   {
@@ -319,6 +319,7 @@ export const ROLLOUT_COMMANDS: readonly KubectlCommand[] = [
     usage: 'TYPE/NAME [--to-revision=N]',
     flags: { ...FLAGS, ...OUTPUT_FLAGS, 'to-revision': 'text', 'dry-run': 'optional' },
     lacks,
+    numbers: ['to-revision'],
     run: rollBack,
   },
   ...(['pause', 'resume', 'restart'] as const).map(
@@ -332,3 +333,5 @@ export const ROLLOUT_COMMANDS: readonly KubectlCommand[] = [
     }),
   ),
 ];
+
+export const ROLLOUT_COMMANDS = WRITERS.map(checked);

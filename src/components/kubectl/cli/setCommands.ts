@@ -3,16 +3,8 @@ import type { KubeObject } from '../../../kube/types';
 import { isFields, mergePatched } from '../../apiserver/sim/patching';
 import { refusedWith } from '../sim/complaints';
 import type { Fields } from '../sim/threeWayPatch';
-import { alter, difference, MERGE, meant, objectsAndPairs, present, wholeFlag } from './altering';
-import {
-  attempt,
-  type Flags,
-  fatal,
-  type KubectlCommand,
-  notModelled,
-  type Program,
-  type Shell,
-} from './program';
+import { alter, difference, MERGE, meant, objectsAndPairs, present } from './altering';
+import { attempt, type Flags, fatal, notModelled, type Program, type Shell } from './program';
 import {
   CHOOSING_FLAGS,
   dryRunOf,
@@ -23,14 +15,14 @@ import {
   printDone,
   WRITING_FLAGS,
 } from './resources';
+import { checked, numberOf, type Writer } from './writes';
 
 /** How many pods a workload has, and what its template says (kubectl pkg/cmd/scale, pkg/cmd/set). */
 
 function* scale(shell: Shell): Program {
-  const replicas = wholeFlag(shell, 'replicas', -1);
-  const expected = wholeFlag(shell, 'current-replicas', -1);
+  const replicas = numberOf(shell, 'replicas', -1);
+  const expected = numberOf(shell, 'current-replicas', -1);
   const version = shell.text('resource-version');
-  if (!shell.has('replicas')) fatal('required flag(s) "replicas" not set');
   if (replicas < 0)
     fatal('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
   if (expected < -1) fatal('The --current-replicas must specify an integer of -1 or greater');
@@ -102,7 +94,7 @@ function* setInPods(
     );
     if (!isFields(spec)) {
       shell.fail(
-        `the object is not a pod or does not have a pod template: *${apiVersion.split('/').at(-1)}.${kind}`,
+        `${found.kind.resource}/${found.name} the object is not a pod or does not have a pod template: *${apiVersion.split('/').at(-1)}.${kind}`,
       );
       continue;
     }
@@ -123,7 +115,7 @@ function* setImage(shell: Shell): Program {
     fatal(
       'all containers are already specified by *, but saw more than one container_name=container_image pairs',
     );
-  const words = { done: 'image updated', failing: 'failed to patch image update to pod template' };
+  const words = { done: 'image updated', failing: 'failed to patch image update to pod template:' };
   yield* setInPods(shell, all, words, (spec) => {
     for (const pair of pairs) {
       const [name = '', ...image] = pair.split('=');
@@ -204,10 +196,12 @@ function* variablesFrom(shell: Shell): Program<Container[]> {
     const ref = kind.kind === 'Secret' ? 'secretKeyRef' : 'configMapKeyRef';
     return Object.keys((object as { data?: Fields }).data ?? {})
       .filter((key) => keys.length === 0 || keys.includes(key))
-      .map((key) => ({
-        name: key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase(),
-        valueFrom: { [ref]: { key, name } },
-      }));
+      .sort()
+      .map((key) => {
+        const variable = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase();
+        if (variable !== key) shell.err(`Warning: key ${key} transferred to ${variable}\n`);
+        return { name: variable, valueFrom: { [ref]: { key, name } } };
+      });
   });
 }
 
@@ -235,6 +229,10 @@ function* setEnv(shell: Shell): Program {
   for (const pair of [...shell.list('env'), ...pairs]) {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(pair) ?? [];
     if (pair === '-') notModelled('variables from standard input', 'write them on the line');
+    if (name !== undefined && !/^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name))
+      fatal(
+        `${JSON.stringify(name)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`,
+      );
     if (name !== undefined) given.push({ name, ...(value && { value }) });
     else if (pair.endsWith('-')) removed.push(pair.slice(0, -1));
     else fatal(`unknown environment variable: ${pair}`);
@@ -243,9 +241,7 @@ function* setEnv(shell: Shell): Program {
     ...one,
     name: `${shell.text('prefix')}${one.name}`,
   }));
-  if (added.length + removed.length === 0 && !shell.isOn('list'))
-    fatal('at least one environment variable must be provided');
-  const words = { done: 'env updated', failing: 'failed to patch env update to pod template' };
+  const words = { done: 'env updated', failing: 'failed to patch env update to pod template:' };
   yield* setInPods(shell, yield* present(shell, args), words, (spec, { kind, name }) => {
     const containers = containersOf(shell, spec);
     if (containers.length === 0)
@@ -259,7 +255,7 @@ function* setEnv(shell: Shell): Program {
       );
       if (taken !== undefined && !shell.isOn('overwrite', true))
         fatal(
-          `'${taken.name}' already has a value (${taken.value ?? ''}), and --overwrite is false`,
+          `${kind.resource}/${name} '${taken.name}' already has a value (${taken.value ?? ''}), and --overwrite is false`,
         );
       const byName = new Map([...before, ...added].map((one) => [one.name, one]));
       const env = [...byName.values()].filter((one) => !removed.includes(one.name));
@@ -282,9 +278,9 @@ function* setServiceAccount(shell: Shell): Program {
 }
 
 const SETTING_FLAGS: Flags = { ...CHOOSING_FLAGS, ...WRITING_FLAGS, local: 'switch' };
-const LACKED = ['kustomize', 'k', 'record', 'template', 'allow-missing-template-keys'];
+const LACKED = ['allow-missing-template-keys'];
 
-export const SET_COMMANDS: readonly KubectlCommand[] = [
+const WRITERS: readonly Writer[] = [
   {
     name: 'scale',
     about: 'Set how many pods a workload is to have',
@@ -298,6 +294,8 @@ export const SET_COMMANDS: readonly KubectlCommand[] = [
       'resource-version': 'text',
     },
     lacks: [...LACKED, 'timeout'],
+    numbers: ['replicas', 'current-replicas'],
+    required: ['replicas'],
     run: scale,
   },
   {
@@ -338,3 +336,5 @@ export const SET_COMMANDS: readonly KubectlCommand[] = [
     run: setServiceAccount,
   },
 ];
+
+export const SET_COMMANDS = WRITERS.map(checked);

@@ -1,11 +1,12 @@
 import type { KubeObject } from '../../../kube/types';
 import { isFields } from '../../apiserver/sim/patching';
 import { refusedWith } from '../sim/complaints';
-import { durationFlag, meant } from './altering';
+import { meant } from './altering';
 import { follow } from './following';
 import { Flaw, findAll, foundText, parseField } from './jsonPath';
-import { attempt, fatal, type KubectlCommand, type Program, type Shell, sleep } from './program';
+import { attempt, fatal, type Program, type Shell, sleep } from './program';
 import { CHOOSING_FLAGS, OUTPUT_FLAGS, objectsOf, pathTo, printDone } from './resources';
+import { checked, durationOf } from './writes';
 
 /** `kubectl wait` (kubectl pkg/cmd/wait). */
 
@@ -59,7 +60,7 @@ function* wait(shell: Shell): Program {
   if (/^condition=/i.test(wish)) isMet = hasCondition(wish.slice('condition='.length));
   else if (wish.startsWith('jsonpath=')) isMet = hasValue(wish.slice('jsonpath='.length));
   else if (!isDeletion && !isCreation) fatal(`unrecognized condition: ${JSON.stringify(wish)}`);
-  const timeout = durationFlag(shell, 'timeout', 30 * SECOND);
+  const timeout = shell.has('timeout') ? durationOf(shell, 'timeout') : 30 * SECOND;
   const deadline = shell.now() + (timeout < 0 ? WEEK : timeout) / 1_000;
   const targets = yield* meant(shell, shell.args);
   for (const target of isCreation ? targets : [])
@@ -86,12 +87,13 @@ function* wait(shell: Shell): Program {
       return object !== null && isMet(object);
     });
     if (isOver) printDone(shell, found.kind, last, 'condition met');
-    else if (timeout === 0) shell.fail(`condition not met for ${found.name}`);
+    else if (timeout === 0)
+      shell.fail(`condition not met for ${found.kind.resource}/${found.name}`);
     else shell.fail(`${TIMED_OUT} on ${found.kind.resource}/${found.name}`);
   }
 }
 
-export const WAIT: KubectlCommand = {
+export const WAIT = checked({
   name: 'wait',
   about: 'Wait until objects are as wanted, are there, or are gone',
   usage: "TYPE/NAME --for=condition=NAME[=VALUE]|jsonpath='{PATH}'[=VALUE]|create|delete",
@@ -103,6 +105,6 @@ export const WAIT: KubectlCommand = {
     for: 'text',
     timeout: 'text',
   },
-  lacks: ['local', 'template', 'allow-missing-template-keys'],
+  lacks: ['local', 'allow-missing-template-keys'],
   run: wait,
-};
+});

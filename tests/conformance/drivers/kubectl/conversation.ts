@@ -176,7 +176,9 @@ class Typing extends Conversation {
       [];
     const position = all().length;
     const own = () => all()[position];
-    live.do({ do: 'kubectl', command, files, stdin });
+    // The recordings' kubeconfig is the user admin's, the console's is kubernetes-admin's.
+    const signed = command.replace('kubectl auth whoami', '$& --token=tok-admin');
+    live.do({ do: 'kubectl', command: signed, files, stdin });
     const until = (isEnough: (quiet: number) => boolean) => {
       for (
         let [since, seen] = [live.now, own()];
