@@ -4,6 +4,7 @@ import { CONTAINER_COMMANDS } from './containerCommands';
 import { ACCESS_GENERATORS } from './createAccess';
 import { CREATE_COMMANDS } from './createCommands';
 import { DELETE_COMMAND } from './deleteCommand';
+import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import { EDIT_COMMANDS } from './editCommands';
 import { GET } from './getCommand';
 import { MARK_COMMANDS } from './markCommands';
@@ -30,6 +31,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...RUN_COMMANDS,
   ...EDIT_COMMANDS,
   DELETE_COMMAND,
+  ...DESCRIBE_COMMANDS,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
