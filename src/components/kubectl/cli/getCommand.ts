@@ -9,7 +9,7 @@ import { nameOf } from '../sim/errands';
 import type { Heard } from '../types';
 import { byText, goText, goType } from './goValues';
 import { Flaw, findAll, type JsonPath, parseField } from './jsonPath';
-import { listOf, outputOf, printerOf, tableWriter } from './objectPrinters';
+import { ageAt, listOf, outputOf, printerOf, tableWriter } from './objectPrinters';
 import {
   attempt,
   changes,
@@ -88,7 +88,7 @@ function* get(shell: Shell): Program {
   if (isOn('show-labels') && !isTable)
     fatal(`--show-labels option cannot be used with ${text('output')} printer`);
   if (isOn('output-watch-events') && !isWatching)
-    fatal(`--output-watch-events option can only be used with --watch or --watch-only${HINT}`);
+    fatal('--output-watch-events option can only be used with --watch or --watch-only');
   const targets = yield* targetsOf(shell);
   if (targets.some(({ name }) => name !== '') && !has('filename')) {
     if (text('field-selector') !== '')
@@ -96,6 +96,8 @@ function* get(shell: Shell): Program {
     if (isOn('all-namespaces') && targets.some(({ kind }) => kind.isNamespaced))
       fatal('a resource cannot be retrieved by name across all namespaces');
   }
+  if (text('subresource') !== '' && targets.some(({ name }) => name === ''))
+    fatal('subresource cannot be used when bulk resources are specified');
   const hasKinds = new Set(targets.map(({ kind }) => nameOf(kind, ''))).size > 1;
   if (isWatching) {
     const [target, ...more] = targets;
@@ -134,25 +136,48 @@ function* get(shell: Shell): Program {
     for (const value of isOne ? objects : [listOf(objects)]) shell.out(print(value));
     return;
   }
-  // Custom columns have their heading even over nothing.
-  const texts = (isTable || filled.length > 0 ? filled : sheets.slice(0, 1)).map((sheet) =>
-    linesFor(shell, isTable, hasKinds)({ ...sheet, rows: sorted(shell, sheet.rows) }),
-  );
+  if (!isTable && sheets[0] !== undefined) {
+    // Custom columns are one table for all kinds, with its heading even over nothing.
+    const rows = sorted(
+      shell,
+      filled.flatMap((sheet) => sheet.rows),
+    );
+    return shell.out(linesFor(shell, false)({ ...sheets[0], rows }));
+  }
+  if (sheets.length > 1 && text('sort-by') !== '') fatal(notSortable(text('sort-by')));
+  // Once a kind has had the column of namespaces, all that follow have it.
+  const isPlaced = (sheet: Sheet) =>
+    sheets.slice(0, sheets.indexOf(sheet) + 1).some(({ kind }) => kind.isNamespaced);
+  const texts = filled
+    .map((sheet) =>
+      linesFor(
+        shell,
+        true,
+        hasKinds,
+      )({
+        ...sheet,
+        kind: { ...sheet.kind, isNamespaced: isPlaced(sheet) },
+        rows: sorted(shell, sheet.rows),
+      }),
+    )
+    .filter((table) => table !== '');
   shell.out(texts.join(isOn('no-headers') ? '' : '\n'));
   if (texts.length > 0 || hasFailed) return;
-  const isPlaced = targets.some(({ namespace }) => namespace !== undefined);
-  shell.err(`No resources found${isPlaced ? ` in ${shell.namespace} namespace.` : ''}\n`);
+  const isWithin = targets.every(({ namespace }) => namespace !== undefined);
+  shell.err(`No resources found${isWithin ? ` in ${shell.namespace} namespace.` : ''}\n`);
 }
 
 function* raw(shell: Shell): Program {
   const path = shell.text('raw');
+  if (shell.args.length > 0 || shell.has('filename'))
+    fatal('arguments may not be passed when --raw is specified');
   if (shell.isOn('watch') || shell.isOn('watch-only') || shell.has('selector'))
     fatal(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     );
   if (shell.has('output')) fatal(`--raw and --output are mutually exclusive${HINT}`);
   if (!path.startsWith('/'))
-    fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request${HINT}`);
+    fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request`);
   const line = (value: unknown) => `${JSON.stringify(value)}\n`;
   if (!/[?&]watch=(?!false|0)|\/v\w+\/watch\//.test(path)) {
     const body = yield* must<unknown>(shell, { method: 'GET', path });
@@ -195,21 +220,8 @@ function* sheetOf(
     const sheet = sheetIn(target.kind, heard.body, target.name === '');
     rows = [...rows, ...sheet.rows];
     if (metadata.continue) next = [`continue=${encodeURIComponent(metadata.continue)}`];
-    else if (target.name === '' && shell.text('subresource') !== '')
-      return yield* partsOf(shell, target, rows, isTable);
     else return { ...sheet, rows, version: metadata.resourceVersion ?? '' };
   }
-}
-
-/** A subresource has no list: it is read of each object. */
-function* partsOf(shell: Shell, { kind }: Target, rows: readonly Row[], isTable: boolean) {
-  let all: Sheet & { readonly version: string } = { kind, rows: [], version: '' };
-  for (const { name, namespace } of rows.map(({ object }) => object.metadata)) {
-    const one = yield* sheetOf(shell, { kind, name, namespace }, isTable);
-    if (!('rows' in one)) return one;
-    all = { ...one, version: '', rows: [...all.rows, ...one.rows] };
-  }
-  return all;
 }
 
 function sheetIn(kind: Kind, body: unknown, isList: boolean): Sheet {
@@ -314,7 +326,10 @@ function serverColumns(shell: Shell, { kind, columns }: Sheet, hasKind: boolean)
       ({ object }) => object.metadata.namespace ?? '',
     ]),
     // An answer that is no table.
-    ...(own ?? [['NAME', ({ object }: Row) => named(object.metadata.name)] as const]),
+    ...(own ?? [
+      ['NAME', ({ object }: Row) => named(object.metadata.name)] as const,
+      ['AGE', ({ object }: Row) => ageAt(shell, object.metadata.creationTimestamp)] as const,
+    ]),
     ...labels.map(
       (key): Column => [
         key.replace(/.*\//, '').toUpperCase(),
@@ -363,10 +378,14 @@ function sorted(shell: Shell, rows: readonly Row[]): readonly Row[] {
   const path = sound(parseField(field));
   const keyed = rows.map((row) => ({ row, key: valuesAt(path, row.object)[0] }));
   if (keyed.every(({ key }) => key === undefined))
-    fatal(
-      `couldn't find any field with path ${JSON.stringify(`{.${field.replace(/^\{?\.?|\}$/g, '')}}`)} in the list of objects`,
-    );
+    // Of a table, kubectl then says that there is nothing.
+    return rows[0]?.cells ? [] : fatal(notSortable(field));
   return keyed.sort((a, b) => byValue(a.key, b.key)).map(({ row }) => row);
+}
+
+function notSortable(field: string): string {
+  const path = `{.${field.replace(/^\{?\.?|\}$/g, '')}}`;
+  return `couldn't find any field with path ${JSON.stringify(path)} in the list of objects`;
 }
 
 /** What has no value comes first; texts go as quantities where both are, else with their digits as numbers. */

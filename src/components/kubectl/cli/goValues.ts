@@ -88,6 +88,8 @@ function block(value: object, indent: number): string {
   return entriesOf(value, byKey)
     .map(([name, one]) => {
       const key = name.includes('\n') ? JSON.stringify(name) : scalar(name, -Infinity, 0);
+      if (name.length > 128)
+        return `? ${key}${here}: ${isBlock(one) ? block(one, inner) : scalar(one, inner, inner)}`;
       if (!isBlock(one)) return `${key}: ${scalar(one, indent + key.length + 2, inner)}`;
       return Array.isArray(one)
         ? `${key}:${here}${block(one, indent)}`

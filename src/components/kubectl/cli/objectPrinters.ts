@@ -1,3 +1,4 @@
+import { ageOf, parseTime } from '../../../kube/time';
 import type { KubeObject, Pod } from '../../../kube/types';
 import { groupOf } from '../../apiserver/sim/status';
 import { parseGoTemplate } from './goTemplate';
@@ -103,6 +104,11 @@ function namesOf({ apiVersion = '', kind = '', metadata, items }: Printed): stri
   if (kind.endsWith('List') && items) return items.map(namesOf).join('');
   const type = [kind.toLowerCase(), groupOf(apiVersion)].filter(Boolean).join('.');
   return `${type}/${metadata?.name ?? '<unknown>'}\n`;
+}
+
+/** `5m3s`, by the client's own clock. */
+export function ageAt(shell: Shell, time: string | null | undefined): string {
+  return time ? ageOf(shell.now() * 1_000 - parseTime(time)) : '<unknown>';
 }
 
 /** Rows as kubectl's tabwriter sets them while it watches: a column never gets narrower than it has been. */

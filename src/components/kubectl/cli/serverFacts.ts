@@ -1,8 +1,8 @@
-import { ageOf, parseTime } from '../../../kube/time';
+import { parseTime } from '../../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../../kube/types';
 import { groupOf } from '../../apiserver/sim/status';
 import { byText, goJson, goYaml } from './goValues';
-import { printerOf, tableWriter } from './objectPrinters';
+import { ageAt, printerOf, tableWriter } from './objectPrinters';
 import {
   CONTEXT_NAMESPACE,
   changes,
@@ -55,7 +55,7 @@ function* events(shell: Shell): Program {
     ? []
     : [['NAMESPACE', 'LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE']];
   const table = (all: readonly KubeEvent[]) => {
-    const rows = [...heading, ...all.map((one) => eventRow(one, shell.now()))];
+    const rows = [...heading, ...all.map((one) => eventRow(shell, one))];
     heading = [];
     return write(rows.map((row) => row.slice(isEverywhere ? 0 : 1)));
   };
@@ -76,6 +76,7 @@ function* events(shell: Shell): Program {
     parseTime(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? '') || 0;
   const items = (list.items as readonly KubeEvent[])
     .filter(isWanted)
+    .map((one): KubeEvent => ({ ...one, apiVersion: 'v1', kind: 'Event' }))
     .sort((a, b) => last(a) - last(b));
   if (items.length === 0)
     shell.err(`No events found${isEverywhere ? '' : ` in ${namespace} namespace`}.\n`);
@@ -85,12 +86,11 @@ function* events(shell: Shell): Program {
     );
 }
 
-function eventRow(event: KubeEvent, now: number): string[] {
+function eventRow(shell: Shell, event: KubeEvent): string[] {
   const { series, count = 0, involvedObject: about = {}, message = '' } = event;
-  const since = (time: string | null) =>
-    time ? ageOf(now * 1_000 - parseTime(time)) : '<unknown>';
-  const first = since(event.eventTime ?? event.firstTimestamp);
-  const last = since(series?.lastObservedTime ?? event.lastTimestamp);
+
+  const first = ageAt(shell, event.eventTime ?? event.firstTimestamp);
+  const last = ageAt(shell, series?.lastObservedTime ?? event.lastTimestamp);
   return [
     event.metadata.namespace ?? '',
     series || count > 1 ? `${last} (x${series?.count ?? count} over ${first})` : first,
@@ -209,14 +209,20 @@ function* explain(shell: Shell): Program {
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
     );
   if (more !== undefined) fatal('We accept only this format: explain RESOURCE');
-  const [type = '', ...path] = written.replace(/\.$/, '').split('.');
-  const served = (yield* servedVersions(shell)).flatMap(({ resources = [], apiVersion }) =>
+  const [type = '', ...behind] = written.replace(/\.$/, '').split('.');
+  const called = (yield* servedVersions(shell)).flatMap(({ resources = [], apiVersion, group }) =>
     resources
       .filter(({ resource, singularResource, shortNames = [] }) =>
         [resource, singularResource, ...shortNames].includes(type.toLowerCase()),
       )
-      .map((one) => ({ ...one, apiVersion })),
+      .map((one) => ({ ...one, apiVersion, group })),
   );
+  // `deployments.apps.spec`: a group may stand between the kind and its fields.
+  const inGroup = called.filter(
+    ({ group }) => `${behind.join('.')}.`.startsWith(`${group}.`) && group !== '',
+  );
+  const served = inGroup.length > 0 ? inGroup : called;
+  const path = behind.slice(inGroup[0]?.group.split('.').length ?? 0);
   if (served[0] === undefined) {
     shell.err(`the server doesn't have a resource type "${type}"\n`);
     return shell.exit(1);
