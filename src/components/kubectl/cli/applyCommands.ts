@@ -50,8 +50,8 @@ import {
 
 /** Documents that cannot be read are complained of, and the others go on. */
 function* filesFor(command: string, shell: Shell): Program<Written[]> {
-  if (!shell.has('filename')) fatal('must specify one of -f and -k');
   if (shell.args.length > 0) misused(command, `Unexpected args: [${shell.args.join(' ')}]`);
+  if (!shell.has('filename')) fatal('must specify one of -f and -k');
   const reading = noting(shell);
   const all = yield* writtenOf(reading);
   if (all.length === 0 && !reading.hasFailed() && command !== 'diff')
@@ -143,7 +143,10 @@ function* applyOne(
     }
     step = errand.next(heard);
   }
-  return result;
+  // On the client's side the real one compares nothing.
+  return dry === 'client' && result.done === 'unchanged'
+    ? { ...result, done: 'configured' }
+    : result;
 }
 
 /** Anybody can write anything into an annotation. */
@@ -172,10 +175,9 @@ function* viewLastApplied(shell: Shell): Program {
       'apply view-last-applied',
       'You must provide one or more resources by argument or filename.',
     );
-  for (const { object, name } of yield* objectsOf(shell, targets)) {
-    const applied =
-      lastAppliedIn(object) ??
-      fatal(`no last-applied-configuration annotation found on resource: ${name}`);
+  for (const { object } of yield* objectsOf(shell, targets)) {
+    const applied = lastAppliedIn(object);
+    if (applied === null) continue;
     shell.out(
       format === 'yaml'
         ? asYaml(applied)
@@ -185,10 +187,6 @@ function* viewLastApplied(shell: Shell): Program {
 }
 
 function* createFiles(shell: Shell): Program {
-  if (!shell.has('filename') && shell.args.length > 0)
-    fatal(
-      `unknown command "${shell.args[0]}" for "kubectl create"; kubectl help lists what it can make`,
-    );
   const print = printer(shell);
   for (const { kind, object, file } of yield* filesFor('create', shell)) {
     const heard = yield* post(shell, kind, object, 'kubectl-create');

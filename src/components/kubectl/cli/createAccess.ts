@@ -40,7 +40,7 @@ function* role(shell: Shell): Program<Fields | null> {
       fatal(`invalid verb: '${verb}' for nonResourceURL`);
   }
   const byGroup = new Map<string, Set<string>>();
-  for (const written of resources) {
+  for (const written of resources.includes('*') ? ['*'] : resources) {
     const [type, sub] = halves(written, '/');
     const [bare, named = ''] = halves(type, '.');
     const kind = UNLISTED.includes(bare)

@@ -68,7 +68,7 @@ export function generated({ kind: called, failure, make, ...command }: Recipe): 
         fatal(
           failure === undefined
             ? refusedWith(heard)
-            : `failed to create ${failure}: ${heard.error}`,
+            : `failed to create ${failure}${called === 'Secret' ? '' : ':'} ${heard.error}`,
         );
       printDone(shell, kind, heard.body as KubeObject, 'created');
     },
@@ -153,10 +153,12 @@ function* theOne(shell: Shell, args: readonly string[]): Program<KubeObject> {
 export const intOrString = (text: string) => (/^[+-]?\d+$/.test(text) ? Number(text) : text);
 
 function portIn(text: string): number {
-  if (!/^[+-]?\d+$/.test(text)) fatal(`strconv.Atoi: parsing "${text}": invalid syntax`);
-  return Number(text) >= 1 && Number(text) <= 65_535
-    ? Number(text)
-    : fatal('must be between 1 and 65535, inclusive');
+  const why = !/^\d+$/.test(text)
+    ? 'invalid syntax'
+    : Number(text) > 65_535
+      ? 'value out of range'
+      : '';
+  return why === '' ? Number(text) : fatal(`strconv.ParseUint: parsing "${text}": ${why}`);
 }
 
 function service(type: string, flags: Recipe['flags'], about: string): Recipe {
@@ -358,6 +360,8 @@ function budget(shell: Shell): Fields {
   const terms = readSelector(shell.text('selector'));
   if (typeof terms === 'string')
     return fatal(`couldn't parse the selector string "${shell.text('selector')}": ${terms}`);
+  const [odd] = /!=|[<>]/.exec(shell.text('selector')) ?? [];
+  if (odd !== undefined) fatal(`"${odd}" is not a valid label selector operator`);
   const isPlain = ({ key }: { key: string }) =>
     shell
       .text('selector')

@@ -28,7 +28,12 @@ function* remove(outer: Shell): Program {
   const isAll = shell.isOn('all');
   if (!['', 'name'].includes(shell.text('output')))
     fatal(`unexpected -o output mode: ${shell.text('output')}. We only support '-o name'`);
-  if (isAll && selector !== undefined) fatal(`cannot set --all and --${selector} at the same time`);
+  if (isAll && selector !== undefined)
+    fatal(
+      selector === 'selector'
+        ? "setting 'all' parameter but found a non empty selector. "
+        : 'cannot set --all and --field-selector at the same time',
+    );
   if (shell.isOn('now') && shell.has('grace-period'))
     fatal('--now and --grace-period cannot be specified together');
   if (shell.has('filename') && shell.args.length > 0)
@@ -50,10 +55,10 @@ function* remove(outer: Shell): Program {
         fatal('a resource cannot be retrieved by name across all namespaces');
       if (!isNamed && !isAll && selector === undefined)
         fatal('resource(s) were provided, but no name was specified');
-      targets.push(...(isNamed ? [target] : yield* objectsOf(shell, [target])));
+      targets.push(target);
     }
-  if (targets.length === 0 && !shell.hasFailed()) shell.out('No resources found\n');
-  yield* deleteAll(shell, targets, { mayBeGone: isAll || selector !== undefined });
+  const count = yield* deleteAll(shell, targets, { mayBeGone: isAll || selector !== undefined });
+  if (count === 0 && !shell.hasFailed()) shell.out('No resources found\n');
 }
 
 function optionsOf(shell: Shell) {
@@ -78,11 +83,12 @@ function optionsOf(shell: Shell) {
   };
 }
 
+/** Returns how many it has tried to delete. */
 export function* deleteAll(
   shell: Shell,
   targets: readonly (Target & { readonly file?: string })[],
   { mayBeGone = false, isReplacing = false },
-): Program {
+): Program<number> {
   const options = optionsOf(shell);
   // The --force of `replace` means deleting at all, not deleting at once.
   const { gracePeriodSeconds, ...gentle } = options;
@@ -94,8 +100,16 @@ export function* deleteAll(
   if (shell.has('namespace') && targets.some(({ kind }) => !kind.isNamespaced))
     shell.err('Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n');
   const going: [Target, string][] = [];
-  for (const target of targets) {
+  const queue = [...targets];
+  let count = 0;
+  for (let target = queue.shift(); target !== undefined; target = queue.shift()) {
     const { kind, name, namespace, file } = target;
+    // A kind is listed only when its turn has come.
+    if (name === '' && file === undefined) {
+      queue.unshift(...(yield* objectsOf(shell, [target])));
+      continue;
+    }
+    count += 1;
     const context = file === undefined ? '' : `error when deleting "${file}"`;
     if (name === '') {
       shell.fail(`${context}: resource name may not be empty`);
@@ -115,12 +129,13 @@ export function* deleteAll(
     const told = `${typeOf(kind)} "${name}" ${isForced ? 'force ' : ''}deleted${within}${note}`;
     shell.out(`${shell.text('output') === 'name' ? nameOf(kind, name) : told}\n`);
   }
-  if (dry !== 'none' || !shell.isOn('wait', true)) return;
+  if (dry !== 'none' || !shell.isOn('wait', true)) return count;
   const timeout = durationOf(shell, 'timeout');
   const deadline = timeout > 0 ? shell.now() + timeout / 1_000 : null;
   for (const [target, uid] of going)
     if (!(yield* hasGone(shell, target, uid, deadline)))
       shell.fail(`timed out waiting for the condition on ${target.kind.resource}/${target.name}`);
+  return count;
 }
 
 /** Gone, or another one has its name. Who may delete but not look is not kept waiting. */

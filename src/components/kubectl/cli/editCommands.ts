@@ -58,7 +58,11 @@ function* patch(shell: Shell): Program {
   const [type, sub] = [shell.text('type', 'strategic').toLowerCase(), shell.text('subresource')];
   if (!Object.hasOwn(PATCH_TYPES, type))
     fatal(`--type must be one of [json merge strategic], not "${type}"`);
-  const print = printer(shell);
+  // Only here the real one does not say that it was a dry run.
+  const print = printer({
+    ...shell,
+    text: (flag, otherwise) => (flag === 'dry-run' ? 'none' : shell.text(flag, otherwise)),
+  });
   for (const { kind, name, namespace, object } of yield* namedObjects(shell)) {
     const path = pathOf(kind, {
       namespace,

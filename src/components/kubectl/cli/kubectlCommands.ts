@@ -39,6 +39,7 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   plugin: '',
   completion: 'press Tab',
   certificate: '',
+  'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
   'auth reconcile': 'try kubectl apply',
   'set selector': 'try kubectl patch',
   'set subject': 'try kubectl patch',

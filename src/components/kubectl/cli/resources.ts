@@ -171,6 +171,8 @@ export function documentsOf(shell: Shell, file: string, text: string): Manifest[
       if (!isFields(value)) throw new Error('a document must be a mapping');
       const isList = String(value.kind).endsWith('List') && Array.isArray(value.items);
       manifests.push(...(isList ? (value.items as unknown[]).filter(isFields) : [value]));
+      // Nor does it read on behind one that does not say what it is.
+      if (!value.kind || !value.apiVersion) break;
     } catch (error) {
       // Behind a broken document kubectl reads no further.
       shell.fail(

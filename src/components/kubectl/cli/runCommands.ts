@@ -244,7 +244,9 @@ function* autoscale(shell: Shell): Program {
   const [scalers, print] = [builtIn('HorizontalPodAutoscaler', 'autoscaling/v2'), printer(shell)];
   for (const { kind, name, namespace } of yield* namedObjects(shell)) {
     if (kind.type !== '' && !kind.subresources.includes('scale'))
-      fatal(`cannot autoscale a ${kind.kind}: the server could not find the requested resource`);
+      fatal(
+        `cannot autoscale a ${kind.kind}: could not find scale subresource for ${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}, Resource=${kind.resource} in discovery information`,
+      );
     const scaler = objectOf(shell, scalers, shell.text('name') || name, {
       metadata: namespace === shell.namespace ? {} : { namespace },
       spec: {
@@ -256,8 +258,8 @@ function* autoscale(shell: Shell): Program {
       status: { currentMetrics: null, desiredReplicas: 0 },
     });
     const heard = yield* post(shell, scalers, scaler, 'kubectl-autoscale');
-    // 1.34 tries again with autoscaling/v1, which has only a share of the CPU, and so loses the server's reason.
-    if (heard.error !== '' && percent <= 0 && metrics === undefined)
+    // 1.34 falls back to autoscaling/v1, and loses the server's reason where --cpu or --memory do not fit into that.
+    if (heard.error !== '' && (shell.has('memory') || !shell.text('cpu').endsWith('%')))
       fatal(
         'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: empty input',
       );

@@ -50,7 +50,7 @@ export function checked({ numbers = [], required = [], ...command }: Writer): Ku
         const read = (numbers.includes(flag) ? whole : goDuration)(shell.text(flag));
         if (read instanceof Error)
           fatal(
-            `invalid argument "${shell.text(flag)}" for "--${flag}" flag: ${read.message}\nSee 'kubectl ${command.name} --help' for usage.`,
+            `invalid argument "${shell.text(flag)}" for "${spelled(command, flag)}" flag: ${read.message}\nSee 'kubectl ${command.name} --help' for usage.`,
           );
       }
       const missing = required.filter((flag) => !shell.has(flag));
@@ -67,6 +67,11 @@ export function checked({ numbers = [], required = [], ...command }: Writer): Ku
       yield* command.run(shell);
     },
   };
+}
+
+function spelled({ flags }: Pick<KubectlCommand, 'flags'>, flag: string): string {
+  const short = Object.keys(flags).find((names) => names.startsWith(`${flag},`));
+  return short === undefined ? `--${flag}` : `-${short.at(-1)}, --${flag}`;
 }
 
 export function misused(command: string, text: string): never {
