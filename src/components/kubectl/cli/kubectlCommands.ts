@@ -45,6 +45,7 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   certificate: '',
   'config set-cluster': 'there is one cluster',
   'config set-credentials': 'try --as or --token',
+  'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
   'auth reconcile': 'try kubectl apply',
   'set selector': 'try kubectl patch',
   'set subject': 'try kubectl patch',
