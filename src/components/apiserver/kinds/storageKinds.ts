@@ -297,7 +297,7 @@ function shownAttachment({ spec }: Partial<VolumeAttachment>) {
   };
 }
 
-function modesText(modes: readonly string[] = []): string {
+export function modesText(modes: readonly string[] = []): string {
   return Object.entries(MODES)
     .flatMap(([mode, short]) => (modes.includes(mode) ? [short] : []))
     .join(',');

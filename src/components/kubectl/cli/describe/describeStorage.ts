@@ -8,6 +8,7 @@ import {
 } from '../../../../kube/storage';
 import type { Condition, Labels, Pod } from '../../../../kube/types';
 import { labelsText, NONE } from '../../../apiserver/kinds/columns';
+import { modesText } from '../../../apiserver/kinds/storageKinds';
 import type { Program, Shell } from '../program';
 import {
   bracketed,
@@ -175,19 +176,6 @@ export function sourceLines(holder: object): Lines {
     if (linesOf !== undefined) return [field('Type', type), linesOf(source)];
   }
   return field('Type', '(Orrery does not describe this kind of volume; see -o yaml)');
-}
-
-const MODES = {
-  ReadWriteOnce: 'RWO',
-  ReadOnlyMany: 'ROX',
-  ReadWriteMany: 'RWX',
-  ReadWriteOncePod: 'RWOP',
-};
-
-function modesText(modes: readonly string[] = []): string {
-  return Object.entries(MODES)
-    .flatMap(([mode, short]) => (modes.includes(mode) ? [short] : []))
-    .join(',');
 }
 
 export function referenceLines(title: string, to: TypedReference | undefined): Lines {
