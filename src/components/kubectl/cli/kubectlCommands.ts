@@ -4,16 +4,16 @@ import { CONTAINER_COMMANDS } from './containerCommands';
 import { ACCESS_GENERATORS } from './createAccess';
 import { CREATE_COMMANDS } from './createCommands';
 import { DELETE_COMMAND } from './deleteCommand';
+import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import { EDIT_COMMANDS } from './editCommands';
 import { GET } from './getCommand';
 import { MARK_COMMANDS } from './markCommands';
-import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { RUN_COMMANDS } from './runCommands';
+import { SERVER_FACTS } from './serverFacts';
 import { SET_COMMANDS } from './setCommands';
 import { WAIT } from './waitCommand';
-import { SERVER_FACTS } from './serverFacts';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
@@ -24,6 +24,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...AUTH_COMMANDS,
   ...CONTAINER_COMMANDS,
   GET,
+  ...SERVER_FACTS,
   ...APPLY_COMMANDS,
   ...CREATE_COMMANDS,
   ...ACCESS_GENERATORS,
@@ -31,7 +32,6 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...EDIT_COMMANDS,
   DELETE_COMMAND,
   ...DESCRIBE_COMMANDS,
-  ...SERVER_FACTS,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
@@ -43,9 +43,9 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   plugin: '',
   completion: 'press Tab',
   certificate: '',
+  'config set-cluster': 'there is one cluster',
+  'config set-credentials': 'try --as or --token',
   'auth reconcile': 'try kubectl apply',
   'set selector': 'try kubectl patch',
   'set subject': 'try kubectl patch',
-  'config set-cluster': 'there is one cluster',
-  'config set-credentials': 'try --as or --token',
 };
