@@ -28,7 +28,8 @@ beforeAll(() => {
     if (known === undefined || kind === 'Pod') furnished.for(1);
     furnished.create(pathOf(known ?? { apiVersion, resource: 'pods' }, { namespace }), object);
   }
-  furnished.for(30);
+  furnished.for(34);
+  furnished.ask('DELETE', '/api/v1/namespaces/default/pods/full');
 });
 
 const said = (words: string) => typeLine(furnished.fork(), `kubectl describe ${words}`);
@@ -81,7 +82,16 @@ describe.skipIf('missing' in kubectl)('beside a real kubectl', () => {
   const server = createServer(({ url = '', headers }, response) => {
     const as = headers['impersonate-user'] as string | undefined;
     const accept = headers.accept?.includes('apidiscovery') ? headers.accept : 'application/json';
-    const { code, body, headers: told } = asked.ask('GET', url, undefined, { Accept: accept }, as ? { as } : {});
+    const {
+      code,
+      body,
+      headers: told,
+      warnings = [],
+    } = asked.ask('GET', url, undefined, { Accept: accept }, as ? { as } : {});
+    response.setHeader(
+      'Warning',
+      warnings.map((text) => `299 - ${JSON.stringify(text)}`),
+    );
     response.writeHead(code, { 'Content-Type': 'application/json', ...told });
     response.end(JSON.stringify(body));
   });
@@ -100,8 +110,11 @@ describe.skipIf('missing' in kubectl)('beside a real kubectl', () => {
     const address = `--server=http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const env = { HOME: home, TZ: 'UTC' };
     return new Promise<ReturnType<typeof said>>((done) =>
-      execFile(kubectl.path, [address, 'describe', ...words.split(' ').filter(Boolean)], { env }, (error, stdout, stderr) =>
-        done({ stdout, stderr, exit: Number(error?.code ?? 0) }),
+      execFile(
+        kubectl.path,
+        [address, 'describe', ...words.split(' ').filter(Boolean)],
+        { env },
+        (error, stdout, stderr) => done({ stdout, stderr, exit: Number(error?.code ?? 0) }),
       ),
     );
   }
@@ -113,13 +126,20 @@ describe.skipIf('missing' in kubectl)('beside a real kubectl', () => {
       .replace(/^Events:\n( {2}.*\n)+/gm, (table) =>
         table.replace(/<invalid>|\b(\d+[smhdy])+\b/g, 'AGE').replace(/ {2,}/g, '  '),
       )
-      .replace(/(?<=%\) +)(<invalid>|(\d+[smhdy])+)$/gm, 'AGE'),
+      .replace(/(?<=%\) +)(<invalid>|(\d+[smhdy])+)$/gm, 'AGE')
+      .replace(/\(lasts .*\)/g, '(lasts AGE)'),
   });
 
   it.each([
-    ...'pods nodes deploy rs rc sts ds jobs cj svc ep endpointslices ing ingressclass netpol ns cm secrets sa pv pvc sc csinodes hpa pdb pc roles rolebindings clusterrolebindings crd pods.example.com controllerrevisions'.split(' '),
+    ...'pods nodes deploy rs rc sts ds jobs cj svc ep endpointslices ing ingressclass netpol ns cm secrets sa pv pvc sc csinodes hpa pdb pc roles rolebindings clusterrolebindings crd pods.example.com controllerrevisions'.split(
+      ' ',
+    ),
     'clusterroles admin system:discovery cluster-admin system:node',
     'quota,limits -A',
+    'all -n team',
+    'nodes --as ann',
+    'flowschemas',
+    'pod/gone pod/lost',
     'pod web',
     'pod zz',
     'pod/full svc/gone deploy/web',

@@ -8,6 +8,7 @@
   kind: LimitRange
   metadata: { name: sizes, namespace: team }
   spec: { limits: [{ type: Container, min: { memory: 1Mi }, default: { memory: 128M }, defaultRequest: { memory: 64Mi } }] }
+- { apiVersion: v1, kind: Node, metadata: { name: bare, labels: { node-role.kubernetes.io/edge: '' } }, status: { capacity: { cpu: '1', memory: 1Gi, hugepages-2Mi: 4Mi, example.com/gpu: '2' } } }
 - { apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: { name: high, annotations: { a: b } }, value: 1000, description: First }
 - apiVersion: v1
   kind: ConfigMap
@@ -46,7 +47,7 @@
 - { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data }, spec: { storageClassName: slow, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }
 - apiVersion: v1
   kind: Pod
-  metadata: { name: full, labels: { app: full } }
+  metadata: { name: full, labels: { app: full }, finalizers: [example.com/keep] }
   spec: &full
     serviceAccountName: bot
     priorityClassName: high

@@ -1,5 +1,6 @@
 import { groupOf } from '../../apiserver/sim/status';
 import { discovered, isCalled } from '../sim/errands';
+import { ruleRows } from './describe/describeSettings';
 import { printerOf } from './objectPrinters';
 import { fatal, type KubectlCommand, must, type Program, type Shell, terminalOf } from './program';
 import { tabulated } from './resources';
@@ -86,46 +87,9 @@ function* listRules(shell: Shell): Program {
   }>(shell, 'authorization', 'SelfSubjectRulesReview', { namespace: shell.namespace });
   if (status.incomplete)
     shell.err(`Warning: the list may be incomplete: ${status.evaluationError ?? ''}\n`);
-  const single = new Map<
-    string,
-    { group: string; resource: string; name: string; verbs: string[] }
-  >();
-  for (const {
-    verbs = [],
-    apiGroups = [],
-    resources = [],
-    resourceNames = [],
-  } of status.resourceRules ?? [])
-    for (const group of apiGroups)
-      for (const resource of resources)
-        for (const name of resourceNames.length > 0 ? resourceNames : ['']) {
-          const key = JSON.stringify([group, resource, name]);
-          const before = single.get(key)?.verbs ?? [];
-          single.set(key, { group, resource, name, verbs: [...new Set([...before, ...verbs])] });
-        }
-  const rows = [
-    ...[...single.values()].map(({ group, resource, name, verbs }) => ({
-      order: `[${verbs.join(' ')}],APIGroups:[${group}],Resources:[${resource}],ResourceNames:[${name}]`,
-      cells: [
-        resource.replace(/^[^/]*/, (head) => (group ? `${head}.${group}` : head)),
-        '[]',
-        `[${name}]`,
-        `[${verbs.join(' ')}]`,
-      ],
-    })),
-    ...(status.nonResourceRules ?? []).flatMap(({ verbs = [], nonResourceURLs = [] }) =>
-      nonResourceURLs.flatMap((url) =>
-        verbs.map((verb) => ({
-          order: `[${verb}],APIGroups:[],Resources:[],ResourceNames:[],NonResourceURLs:[${url}]`,
-          cells: ['', `[${url}]`, '[]', `[${verb}]`],
-        })),
-      ),
-    ),
-  ].sort((a, b) => Number(a.order > b.order) - Number(a.order < b.order));
+  const rows = ruleRows([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])]);
   const head = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  shell.out(
-    tabulated([...(shell.isOn('no-headers') ? [] : [head]), ...rows.map(({ cells }) => cells)]),
-  );
+  shell.out(tabulated([...(shell.isOn('no-headers') ? [] : [head]), ...rows]));
 }
 
 interface UserInfo {

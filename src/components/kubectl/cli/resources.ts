@@ -7,7 +7,7 @@ import type { Kind } from '../../apiserver/kinds/kind';
 import { isFields } from '../../apiserver/sim/patching';
 import { refusedWith } from '../sim/complaints';
 import { discovered, isCalled, kindOfManifest, nameOf } from '../sim/errands';
-import type { Manifest } from '../types';
+import type { Heard, Manifest } from '../types';
 import { goJson, goYaml } from './goValues';
 import { printerOf } from './objectPrinters';
 import {
@@ -128,7 +128,7 @@ export function* objectsOf(shell: Shell, targets: readonly Target[]): Program<Fo
   for (const target of targets) {
     const heard = yield* attempt(shell, { method: 'GET', path: pathTo(shell, target) });
     if (heard.error !== '') {
-      shell.fail(refusedWith(heard));
+      shell.fail(refusedWith(yield* withCause(shell, target, heard)));
       continue;
     }
     const { apiVersion, kind } = target.kind;
@@ -141,6 +141,13 @@ export function* objectsOf(shell: Shell, targets: readonly Target[]): Program<Fo
     }
   }
   return found;
+}
+
+/** Where an object is not found, it may be its namespace that is missing (cli-runtime, Info.Get). */
+function* withCause(shell: Shell, { namespace = 'default' }: Target, heard: Heard): Program<Heard> {
+  if (heard.code !== 404 || namespace === 'default') return heard;
+  const around = yield* attempt(shell, { method: 'GET', path: `/api/v1/namespaces/${namespace}` });
+  return around.code === 404 ? around : heard;
 }
 
 /** The documents of the files and folders that `-f` names, lists taken apart. What cannot be read is complained of. */

@@ -53,6 +53,8 @@ function titleOf(name: string): string {
 /** As Go's `%v`. */
 function valueText(value: unknown): string {
   if (Array.isArray(value)) return bracketed(value.map(valueText));
+  if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4)
+    return value.toExponential().replace(/e-(\d)$/, 'e-0$1');
   if (!isFields(value)) return String(value ?? '<nil>');
   return `map${bracketed(entriesOf(value).map(([key, one]) => `${key}:${valueText(one)}`))}`;
 }
@@ -112,8 +114,9 @@ function* eventLines(shell: Shell, { kind, metadata }: KubeObject, type: string)
 
 /** It is read once more, as the real one does: whoever may list a kind need not be allowed to get it. */
 function* description(shell: Shell, found: Found): Program<string> {
+  // Anybody can define another `Pod`: it has no type. Autoscalers are told in their newest version.
   const kind = kindAt('autoscaling/v2', found.kind.resource) ?? found.kind;
-  const type = found.kind.custom === null ? found.kind.kind : '';
+  const type = found.kind.type && found.kind.kind;
   const path = pathTo(shell, type === '' ? found : { ...found, kind });
   const object = needed(yield* lookUp(path)).body as KubeObject;
   const told = (DESCRIBERS[type] ?? genericLines)(object as never, shell);

@@ -90,7 +90,7 @@ function* accountLines({ metadata, secrets, imagePullSecrets }: Account): Progra
 }
 
 /** One for each resource and name, with all its verbs, and one for each URL and verb; ordered by their verbs first. */
-function ruleRows(rules: readonly PolicyRule[]): string[][] {
+export function ruleRows(rules: readonly PolicyRule[]): string[][] {
   const verbsOf = new Map<string, Set<string>>();
   const rows: { verbs: string[]; group: string; resource: string; name: string; url: string }[] =
     [];

@@ -118,11 +118,12 @@ const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lin
   ],
   ephemeral: [
     'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
+    // kubectl indents the labels once more, behind their title.
     ({ volumeClaimTemplate: claim }) =>
       claim && [
         field('StorageClass', classOf({ ...claim, metadata: claim.metadata ?? {} })),
         field('Volume', claim.spec.volumeName),
-        labelled(claim.metadata),
+        indented(labelled(claim.metadata), '').map((line) => line.replace('\t', '\t    ')),
         holdings(claim),
       ],
   ],
