@@ -1,4 +1,3 @@
-import { structuredPatch } from 'diff';
 import { isSameJson } from '../../../kernel/json';
 import type { Ask } from '../../../kube/client/apiClient';
 import { timestamp } from '../../../kube/time';
@@ -31,6 +30,7 @@ import {
   targetsOf,
   WRITING_FLAGS,
 } from './resources';
+import { hunksOf } from './unifiedDiff';
 import {
   checked,
   MAKING_FLAGS,
@@ -261,23 +261,17 @@ function* differenceOf(shell: Shell, one: Written): Program<string> {
   const [from = '', to = ''] = masked(live, merged).map((each) =>
     each === null ? '' : asYaml(shown(shell, each)),
   );
-  const { hunks } = structuredPatch('', '', from, to, '', '', { context: 3 });
-  if (hunks.length === 0) return '';
+  const hunks = hunksOf(from, to);
+  if (hunks === '') return '';
   const file = [kind.apiVersion.replace('/', '.'), kind.kind, namespace, name].join('.');
   const time = timestamp(0, Math.round(shell.now() * 1_000))
     .replace('T', ' ')
     .replace('Z', '.000000000 +0000');
-  const range = (start: number, lines: number) =>
-    lines === 1 ? start : `${lines === 0 ? start - 1 : start},${lines}`;
   return [
     `diff -u -N LIVE-1/${file} MERGED-1/${file}`,
     `--- LIVE-1/${file}\t${time}`,
     `+++ MERGED-1/${file}\t${time}`,
-    ...hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [
-      `@@ -${range(oldStart, oldLines)} +${range(newStart, newLines)} @@`,
-      ...lines,
-    ]),
-    '',
+    hunks,
   ].join('\n');
 }
 

@@ -52,7 +52,8 @@ function patchOfList(place: Place, name: string, lists: Versions<unknown>): Fiel
   const [, file, live] = lists;
   if (key === null) return isSameJson(file, live) ? {} : { [name]: file };
   if (key === '') return patchOfSet(name, lists);
-  // Only lists of maps have such a key.
+  // Only lists of maps have such a key: the server is to refuse any other.
+  if (!lists.flat().every(isFields)) return { [name]: file };
   return patchOfElements(within(place, name), name, key, lists as Versions<Fields>);
 }
 

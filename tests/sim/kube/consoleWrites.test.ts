@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { typeLine } from '../../support/console';
+import { KubeCluster } from '../../support/kubeCluster';
+
+/** What the recorded conversations do not show of the commands that write. */
+
+const map = (name: string, a: string, more = '') =>
+  `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}${more}}, data: {a: "${a}"}}\n`;
+
+function withMap() {
+  const cluster = new KubeCluster();
+  const run = (line: string, files?: Record<string, string>) =>
+    typeLine(cluster, `kubectl ${line}`, files);
+  run('apply -f one.yaml', { 'one.yaml': map('one', '1'), 'next.yaml': map('one', '2') });
+  return { run, data: () => run('get cm one -o jsonpath={.data}').stdout };
+}
+
+describe('edit', () => {
+  it('sends what the person has changed, and keeps what others have written meanwhile', () => {
+    const { run, data } = withMap();
+    const opened = run('get cm one -o yaml').stdout;
+    run(`patch cm one -p '{"data":{"b":"other"}}'`);
+    expect(run('edit cm/one < e', { e: opened }).stderr).toBe('Edit cancelled, no changes made.\n');
+    expect(run('edit cm/one < e', { e: opened.replace('a: "1"', 'c: mine') }).stdout).toBe(
+      'configmap/one edited\n',
+    );
+    expect(data()).toBe('{"b":"other","c":"mine"}');
+  });
+
+  it('says why it has changed nothing', () => {
+    const { run, data } = withMap();
+    const opened = run('get cm one -o yaml').stdout;
+    const edited = (from: string, to: string) =>
+      run('edit cm/one < e', { e: opened.replace(from, to) }).stderr;
+    expect(run('edit cm/one').stderr).toContain("needs the page's editor");
+    expect(edited('name: one', 'name: two')).toContain('kind and name was changed');
+    expect(edited('a: "1"', 'a b: "1"')).toContain('configmaps "one" is invalid\n* data[a b]');
+    expect(edited('a: "1"', 'a: b: c')).toContain('line 3: mapping values are not allowed');
+    expect(data()).toBe('{"a":"1"}');
+  });
+});
+
+it('writes nothing in a dry run, or where a flag is wrong', () => {
+  const { run, data } = withMap();
+  const lines = [
+    'apply -f next.yaml',
+    'replace -f next.yaml',
+    'delete cm one',
+    `patch cm one -p 'data: {a: "2"}'`,
+    'create cm two',
+  ];
+  for (const line of lines) {
+    expect(run(`${line} --dry-run=client`).exit, line).toBe(0);
+    expect(run(`${line} --dry-run=server`).exit, line).toBe(0);
+    expect(run(`${line} -o table`).exit, line).toBe(1);
+  }
+  expect(run('apply -f next.yaml --server-side --dry-run=server').exit).toBe(0);
+  expect(data()).toBe('{"a":"1"}');
+  expect(run('get cm two').exit).toBe(1);
+});
+
+it('applies the documents that -l chooses, in the namespace of -n', () => {
+  const { run } = withMap();
+  const files = { 'two.yaml': `${map('x', '1', ', labels: {a: b}')}---\n${map('z', '1')}` };
+  expect(run('apply -f two.yaml -l a=b -n kube-public', files).stdout).toBe(
+    'configmap/x created\n',
+  );
+  expect(run('get cm x -n kube-public').exit).toBe(0);
+});
+
+it('does not show the values of a Secret in a diff', () => {
+  const { run } = withMap();
+  run('create secret generic s --from-literal=a=1');
+  const s = '{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a: "2"}}';
+  expect(run('diff -f s', { s }).stdout).toContain("-  a: '*** (before)'\n+  a: '*** (after)'\n");
+});
+
+it('answers a malformed document with a message', () => {
+  const { run } = withMap();
+  const metadata = [
+    '7',
+    'null',
+    '[]',
+    '{name: [a]}',
+    '{name: null}',
+    '{name: "a/b"}',
+    '{name: one, namespace: 7}',
+    '{name: one, labels: x}',
+    '{name: one, annotations: 7}',
+    '{name: one, finalizers: 7}',
+    '{name: one, ownerReferences: [null]}',
+  ];
+  for (const verb of [
+    'apply -f',
+    'apply --server-side -f',
+    'create -f',
+    'replace -f',
+    'diff -f',
+    'edit cm/one <',
+    'delete -f',
+  ])
+    for (const one of metadata) {
+      const said = run(`${verb} m`, { m: `{apiVersion: v1, kind: ConfigMap, metadata: ${one}}` });
+      expect(said.exit, `${verb} ${one}`).toBeDefined();
+      expect(said.stdout + said.stderr, `${verb} ${one}`).not.toBe('');
+    }
+});
+
+it('answers a list with holes with a message', () => {
+  const { run } = withMap();
+  const pod = (containers: string) =>
+    `{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: ${containers}}}`;
+  run('apply -f p', { p: pod('[{name: a, image: nginx}]') });
+  for (const verb of ['apply -f', 'diff -f', 'edit pod/p <'])
+    for (const containers of ['[null]', '[null, 7, {name: a}]', '[[]]'])
+      expect(run(`${verb} p`, { p: pod(containers) }).stderr, `${verb} ${containers}`).not.toBe('');
+});
