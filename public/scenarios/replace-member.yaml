@@ -81,7 +81,7 @@ lesson:
         ko: e3이 디스크를 잃고 죽어요.
         when: { moment: lose }
       - en: Though dead, it still counts.
-        ko: 죽었어도 여전히 수에 들어가요.
+        ko: 죽었어도 여전히 멤버 수에 포함돼요.
         when: { moment: lose, plus: 100ms }
   - stop: { moment: add, plus: 1ms }
     from: { moment: add, plus: 10us }
@@ -150,7 +150,7 @@ lesson:
           if: { path: clients.we.last.outcome, equals: ok }
           because:
             en: Without the data it would hold writes up.
-            ko: 데이터가 없으면 쓰기를 붙잡게 돼요.
+            ko: 빈 e4를 쓰기가 기다려야 할 수 있어요.
         - text: { en: Once it has the data, ko: 데이터를 다 받은 뒤에 }
           if: { path: clients.we.last.text, contains: in sync }
           because: { en: In this run it was not so., ko: 이번 실행에서는 아니었어요. }
@@ -176,7 +176,7 @@ lesson:
       - en: We start e4, and it copies the leader's data.
         ko: e4를 켜면 리더의 데이터를 복사해요.
       - en: It does not count yet, so nobody waits for it.
-        ko: 아직 수에 들지 않으니 아무도 e4를 기다리지 않아요.
+        ko: 아직 멤버 수에 들지 않으니 아무도 e4를 기다리지 않아요.
         when: { moment: copied }
     noteRef: E5
   - stop: { moment: promoted, plus: 35ms }
@@ -194,7 +194,7 @@ lesson:
 closing:
   takeaway:
     en: A dead member still counts, so remove it first. The new one copies first and votes later.
-    ko: 죽은 멤버도 수에 들어가니 먼저 제거해요. 새 멤버는 복사부터 하고 투표는 나중에 해요.
+    ko: 죽은 멤버도 수에 포함되니 먼저 제거해요. 새 멤버는 복사부터 하고 투표는 나중에 해요.
   note: ""
   card:
     en: All this needs a majority. Replace one dead member before a second one dies.
@@ -204,9 +204,9 @@ closing:
     ko: e3을 빈 디스크로 다시 켜면 안 될까요?
   because:
     en: "e3 exits at once: etcd knows it as a member that has run before. The others count on its votes and on x=1 being there, and it has forgotten both. Only a new member may begin empty."
-    ko: "e3은 곧바로 종료해요. etcd는 e3을 이미 돌던 멤버로 알거든요. 다른 멤버들은 e3의 표와 x=1을 믿는데 e3은 둘 다 잊었어요. 빈 채로 시작할 수 있는 건 새 멤버뿐이에요."
+    ko: "e3은 곧바로 종료해요. etcd는 e3을 이미 돌던 멤버로 알거든요. 다른 멤버들은 e3이 한 투표와 x=1을 믿는데 e3은 둘 다 잊었어요. 빈 채로 시작할 수 있는 건 새 멤버뿐이에요."
   deeds:
-    - label: { en: Go back and start e3, ko: 돌아가서 e3 켜기 }
+    - label: { en: Start e3 before it is removed, ko: 제거 전으로 돌아가 e3 켜기 }
       at: 8500ms
       after: 1s
       rests: true

@@ -98,8 +98,8 @@ lesson:
       - { type: Response }
     facts: { took: { between: [first, first-told] } }
     clauses:
-      - en: Each member saves a write on its own disk (fsync).
-        ko: 멤버마다 쓰기를 디스크에 저장해요(fsync).
+      - en: Each member saves a write on its own disk.
+        ko: 멤버마다 쓰기를 디스크에 저장해요.
       - en: With fast disks “ok” comes after {took}.
         ko: 디스크가 빠르면 {took} 만에 “ok”가 와요.
         when: { moment: first-told }
@@ -188,8 +188,8 @@ lesson:
     fly: [{ type: Response }]
     wait: 1800ms
     clauses:
-      - en: At last e1 says “ok”, since a majority has x=3.
-        ko: 마침내 e1이 “ok”를 보내요. 과반수에 x=3이 있으니까요.
+      - en: A majority had x=3 long ago; only now can e1 say “ok”.
+        ko: x=3은 진작 과반수에 있었지만 e1은 이제야 “ok”를 보내요.
         when: { moment: third-told }
       - en: It is a follower now.
         ko: 이제 e1은 팔로워예요.
@@ -237,12 +237,12 @@ closing:
     en: Give e1 a fast disk again. Does it get its lead back?
     ko: e1에 다시 빠른 디스크를 주세요. 리더 자리를 되찾을까요?
   because:
-    en: No. As long as {id}'s heartbeats come, nobody's wait ends, and there is no election.
-    ko: 아니요. {id}의 하트비트가 오는 한 누구의 기다림도 끝나지 않아서 선거가 없어요.
+    en: No. As long as the new leader's heartbeats come, nobody's wait ends, and there is no election.
+    ko: 아니요. 새 리더의 하트비트가 오는 한 누구의 기다림도 끝나지 않아서 선거가 없어요.
   deeds:
     - label: { en: Make e1’s disk fast, ko: e1 디스크 빠르게 }
       after: 4s
+      rests: true
       actions: [{ do: slow, target: e1 }]
-  facts: { id: { memberOf: elected } }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

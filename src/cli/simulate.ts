@@ -194,11 +194,16 @@ function summary(
       .join(' ');
     lines.push(
       `  ${name}  ${member.status === 'running' ? member.role : member.status}, term ${member.term}, commit ${member.commit}, last ${member.last}  ${keys}`,
+      ...(member.exit === '' ? [] : [`    ended: ${member.exit}`]),
     );
   }
   for (const [name, client] of Object.entries(outcome.clients)) {
     lines.push(
       `  ${name}  ${client.ok} ok, ${client.failed} failed, ${client.unknown} unknown  ${client.last.text}`,
+      ...Object.entries(client.watches).map(
+        ([number, { state, member, count, error }]) =>
+          `    watch ${number} at ${member}: ${state}, ${count} heard  ${error}`,
+      ),
     );
   }
   lines.push(

@@ -99,6 +99,8 @@ export interface Sync {
   readonly doneAt: Micros;
   /** It lasts longer than a tick. etcd's loop waits for the disk and takes no ticks meanwhile (etcdserver raft.go, start). */
   readonly isStalling: boolean;
+  /** What the server knew of Raft when it began; it learns nothing new until it takes the next Ready. */
+  readonly known: Pick<RaftState, 'lead' | 'term' | 'commit'>;
   readonly disk: Disk;
   /** Messages to others that may leave afterwards, and to itself. */
   readonly messages: readonly Message[];

@@ -129,6 +129,22 @@ test('move-leader answers, and only at the leader', () => {
   expect(outcome.etcd).toMatchObject({ leader: 'e3', voters: 4 });
 });
 
+test('a leader that waits for its disk still says that it leads', () => {
+  const stall = [at(4, { do: 'slow', target: 'e1', disk: '20s' }), ctl(5, 'put a 2')];
+  const [table = ''] = play(9.5, [stall, ctl(9, 'endpoint status --endpoints=e1,e2,e3')]).texts;
+  expect(table.match(/B, true/g)).toHaveLength(2);
+});
+
+test.each([
+  ['snapshot save b.db --endpoints=l1', 'Snapshot saved at b.db'],
+  [
+    'snapshot restore b.db --name e1',
+    'couldn\'t find local name "e1" in the initial cluster configuration',
+  ],
+])('%s says %s', (line, text) => {
+  expect(play(5, [ctl(4, line)], { learners: ['l1'] }).texts).toEqual([text]);
+});
+
 test('a member is named by the id that member list prints', () => {
   const id = /^(\w+), started, e3,/m.exec(play(5, [ctl(4, 'member list')]).texts[0] ?? '')?.[1];
   expect(play(8, [ctl(7, `member remove ${id}`)]).members.e3?.exit).toBe(REMOVED);

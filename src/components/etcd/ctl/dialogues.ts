@@ -316,7 +316,7 @@ function* restore(call: Extract<CtlCall, { does: 'restore' }>, shell: Shell): Pr
   const { token, bump, directory } = call;
   if (bump > 0 && shell.release === '3.4') fail('unknown flag: --bump-revision');
   const at = call.name || hostOf(shell.endpoints[0] ?? '');
-  const members = call.members.length > 0 ? call.members : [at];
+  const members = call.members.length > 0 || call.name !== '' ? call.members : [at];
   if (!members.includes(at))
     fail(`couldn't find local name "${at}" in the initial cluster configuration`);
   const store = shell.file ?? fail(`open ${call.file}: no such file or directory`);

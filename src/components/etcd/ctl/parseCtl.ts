@@ -143,7 +143,7 @@ const GLOBAL = [
 
 /** Real, and not modelled. */
 const LEFT_OUT =
-  /^(version|check|make-mirror|migrate|endpoint hashkv|member update|user passwd|--(cacert|cert|key|insecure-[a-z-]+|hex|debug|keepalive-[a-z]+|discovery-srv|no-password|new-user-password|detail))(?![\w-])/;
+  /^(version|check|make-mirror|migrate|endpoint hashkv|member update|user passwd|--(cacert|cert|key|insecure-[a-z-]+|hex|debug|keepalive-[a-z]+|discovery-srv|no-password|new-user-password|detail|progress-notify|m(?:in|ax)-(?:mod|create)-rev|skip-hash-check))(?![\w-])/;
 
 /** Takes them out of a line (etcdctl global.go). */
 function takeGlobals(line: readonly string[]) {

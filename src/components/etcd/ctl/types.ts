@@ -34,7 +34,7 @@ export type CtlDeed =
   | {
       readonly does: 'restore';
       readonly file: string;
-      /** '' and none = the member at which it is run, alone. */
+      /** With neither: the member at which it is run, alone, in the place of etcd's `default`. */
       readonly name: string;
       readonly members: readonly string[];
       readonly token: string;

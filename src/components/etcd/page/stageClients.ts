@@ -264,7 +264,7 @@ function commandOf(
 ): Line[] {
   // A long error reaches over the member, and the line around it.
   const above = Math.max(box.height / 2 + (isLarge ? 38 : 24), 1.45 * (beside?.r ?? 0) + 8);
-  const answer = outcome === 'waiting' ? '' : outcome === 'ok' ? texts.stage.ok : text;
+  const answer = outcome === 'waiting' ? '' : outcome === 'ok' ? texts.stage.ok : `✕ ${text}`;
   const heard = answer.match(/\S.{0,39}(?= |$)|\S+/g) ?? [''];
   return [label, ...heard].map((line, i) => ({
     text: line,

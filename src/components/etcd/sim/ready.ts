@@ -84,7 +84,14 @@ function beginSync(turn: MemberTurn, ready: Ready): void {
   member.syncs += 1;
   const doneAt = turn.now + duration;
   const isStalling = member.config.joins && duration > member.config.tick;
-  member.sync = { doneAt, isStalling, disk: written(turn, ready), messages: held };
+  const { lead, term, commit } = member.raft;
+  member.sync = {
+    doneAt,
+    isStalling,
+    known: { lead, term, commit },
+    disk: written(turn, ready),
+    messages: held,
+  };
   const causes = broughtBy(turn, ready.entries);
   turn.effects.push({
     kind: 'timer',

@@ -22,7 +22,15 @@ import { range, revisionError } from '../mvcc/keys';
 import { txn, Writing } from '../mvcc/txn';
 import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../mvcc/types';
 import type { PendingReady } from '../raft/types';
-import type { Command, MemberState, MemberTurn, Operation, RequestBody, Waiting } from '../types';
+import type {
+  Command,
+  MemberState,
+  MemberTurn,
+  Operation,
+  Release,
+  RequestBody,
+  Waiting,
+} from '../types';
 import type { Answer } from './answers';
 import {
   answer,
@@ -68,7 +76,7 @@ export function receive(turn: MemberTurn, request: RequestBody): void {
     return;
   }
   const { raft, config } = turn.member;
-  if (raft.config.learners.includes(config.name) && !isForLearner(operation)) {
+  if (raft.config.learners.includes(config.name) && !isForLearner(operation, config.release)) {
     if (!refuseWatch(turn, request)) respond(turn, request, refusalOf(NOT_FOR_LEARNER));
     return;
   }
@@ -84,11 +92,12 @@ export function receive(turn: MemberTurn, request: RequestBody): void {
   else beginRead(turn, wait(turn, request, 'reading'));
 }
 
-/** v3rpc/util.go, isRPCSupportedForLearner. */
-function isForLearner(operation: Operation): boolean {
+/** v3rpc/util.go, isRPCSupportedForLearner; interceptor.go lets the stream of a snapshot pass since 3.5. */
+function isForLearner(operation: Operation, release: Release): boolean {
   if (operation.op !== 'kv')
     return operation.op === 'get' && operation.consistency !== 'linearizable';
   const { kv } = operation;
+  if (kv.op === 'snapshot') return release !== '3.4';
   return kv.op === 'status' || kv.op === 'connect' || (kv.op === 'range' && kv.serializable);
 }
 
@@ -301,18 +310,19 @@ function serveLocally(
 
 /** What a member says of itself (etcdserver v3rpc/maintenance.go, Status). */
 function statusOf({ member }: MemberTurn): LocalResponse {
-  const { store, raft, config } = member;
+  const { store, raft, config, sync } = member;
+  const { lead, term, commit } = sync?.known ?? raft;
   return {
     op: 'status',
     rev: store.revision,
     dbSize: store.bytes.allocated,
     dbSizeInUse: store.bytes.used,
-    leader: store.cluster.members[raft.lead ?? '']?.id ?? null,
+    leader: store.cluster.members[lead ?? '']?.id ?? null,
     isLearner: raft.config.learners.includes(config.name),
-    raftTerm: raft.term,
-    raftIndex: raft.commit,
+    raftTerm: term,
+    raftIndex: commit,
     raftAppliedIndex: raft.applied,
-    errors: [...(raft.lead === null ? [NO_LEADER] : []), ...store.alarms.map(wordsOfAlarm)],
+    errors: [...(lead === null ? [NO_LEADER] : []), ...store.alarms.map(wordsOfAlarm)],
   };
 }
 
