@@ -339,6 +339,17 @@ describe('a client', () => {
     expect(members.e2?.keys).toEqual({ a: '2' });
   });
 
+  test('that has given up is forgotten by a member without a leader, and obeyed by one that was frozen', () => {
+    const leaderless = [
+      on(4, 'crash', 'e2', 'e3'),
+      ctl(7, 'put a 2', 'e1', { timeout: '1s' }),
+      on(8.5, 'restart', 'e2'),
+    ];
+    expect(play(13, leaderless).members.e1?.keys).toEqual({ a: '1' });
+    const frozen = [on(4, 'pause', 'e2'), ctl(5, 'put a 2', 'e2'), on(11, 'resume', 'e2')];
+    expect(play(13, frozen).members.e1?.keys).toEqual({ a: '2' });
+  });
+
   test('with several endpoints passes the dead, the dying and learners by', () => {
     const { texts } = play(
       12,

@@ -48,7 +48,8 @@ export function wait(
     since: turn.now,
     event: turn.event,
     dueAt: turn.now + limit,
-    deadline,
+    // A process that was frozen finds the request before it finds that its client has gone.
+    deadline: deadline !== undefined && deadline >= turn.now ? deadline : undefined,
     stage,
     readIndex: 0,
   };

@@ -421,7 +421,9 @@ export function join(turn: MemberTurn): void {
     turn.effects.push({ kind: 'cancel', key: 'join' });
     noteServer(turn, 'joined', { applied: raft.applied });
   }
-  for (const request of joining.held) receive(turn, request);
+  // Who has left meanwhile was never let in, so it has asked for nothing.
+  for (const request of joining.held)
+    if ((request.deadline ?? turn.now) >= turn.now) receive(turn, request);
   pump(turn);
 }
 

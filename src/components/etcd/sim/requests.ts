@@ -62,9 +62,7 @@ type Asked = Omit<RequestBody, 'type' | 'operation'>;
 /** A client's request arrives. */
 export function receive(turn: MemberTurn, request: RequestBody): void {
   const { defrag, joining } = turn.member;
-  const { operation, deadline = turn.now } = request;
-  // It was held for longer than its client has waited.
-  if (deadline < turn.now) return;
+  const { operation } = request;
   if (joining !== null) {
     // Whoever watches goes on at another member; the founders have none.
     if (joining.stage === 'founding' || !refuseWatch(turn, request))
