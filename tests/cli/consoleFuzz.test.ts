@@ -36,6 +36,34 @@ const OBJECTS = [
   }),
   named('policy/v1', 'PodDisruptionBudget', 'web', { spec: { selector, minAvailable: 1 } }),
 ];
+/** These come only from files. */
+const OTHERS = [
+  named('v1', 'Node', 'other', {
+    spec: { taints: [{ key: 'k', effect: 'NoSchedule' }] },
+    status: { capacity: { cpu: '1' } },
+  }),
+  named('v1', 'Namespace', 'other', {}),
+  named('v1', 'PersistentVolumeClaim', 'other', {
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  }),
+  named('v1', 'ResourceQuota', 'other', { spec: { hard: { pods: '9' } } }),
+  named('v1', 'LimitRange', 'other', {
+    spec: { limits: [{ type: 'Container', max: { cpu: '1' } }] },
+  }),
+  named('networking.k8s.io/v1', 'NetworkPolicy', 'other', {
+    spec: {
+      podSelector: selector,
+      ingress: [{ from: [{ podSelector: selector }], ports: [{ port: 80 }] }],
+    },
+  }),
+  named('rbac.authorization.k8s.io/v1', 'Role', 'other', {
+    rules: [{ verbs: ['get'], apiGroups: [''], resources: ['pods'] }],
+  }),
+  named('rbac.authorization.k8s.io/v1', 'RoleBinding', 'other', {
+    roleRef: { kind: 'Role', name: 'other' },
+    subjects: [{ kind: 'User', name: 'web' }],
+  }),
+];
 
 const among = (words: string) => fc.constantFrom(...words.trim().split(/\s+/));
 const junk = fc.oneof(
@@ -144,7 +172,7 @@ const oddity = fc.oneof(
   junk,
 );
 /** A good object, under its own name or a new one, with a field or two spoilt; now and then with its text torn. */
-const manifest = fc.constantFrom(...OBJECTS).chain((object) =>
+const manifest = fc.constantFrom(...OBJECTS, ...OTHERS).chain((object) =>
   fc
     .tuple(
       fc.constantFrom(object.metadata.name, 'fresh'),
@@ -171,6 +199,11 @@ const taking = fc
     fc.constantFrom(
       ...['apply', 'apply', 'apply --server-side', 'apply --dry-run=client -o yaml', 'create'],
       ...['replace', 'replace --force', 'diff', 'delete', 'expose', 'scale --replicas=2'],
+      ...[
+        'set resources --local --limits=cpu=1',
+        'autoscale --max=2',
+        'patch --local -p {} -o yaml',
+      ],
       ...['label --local a=b -o yaml', 'set env --local A=2', 'set image --local web=x'],
     ),
     fc.constantFrom('describe', 'get -o wide', 'rollout history'),

@@ -45,6 +45,7 @@ function* sampled<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: 
   const [name, more] = shell.args;
   if (more !== undefined)
     misused(`top ${resource.slice(0, -1)}`, `${resource.slice(0, -1)} [NAME | -l label]`);
+  if (name === '') fatal('resource name may not be empty');
   if (!['', 'cpu', 'memory'].includes(shell.text('sort-by')))
     fatal('--sort-by accepts only cpu or memory');
   if (name !== undefined && shell.text('selector') !== '')

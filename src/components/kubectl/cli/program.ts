@@ -70,6 +70,11 @@ export interface Shell {
 /** The file in which `kubectl config set-context` keeps the namespace. */
 export const CONTEXT_NAMESPACE = '.kube/namespace';
 
+/** Half of a surrogate pair cannot be put into a URL; Go reads it as U+FFFD, too. */
+export function wellFormed(text: string): string {
+  return text.replace(/\p{Surrogate}/gu, '\uFFFD');
+}
+
 /** Ends a command; caught by the shell. */
 export class Fatal {
   constructor(readonly fault: Fault) {}

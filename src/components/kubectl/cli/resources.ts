@@ -18,6 +18,7 @@ import {
   type Program,
   type Shell,
   terminalOf,
+  wellFormed,
 } from './program';
 
 /** Which objects a command is about (cli-runtime, resource.Builder), and how it prints one (PrintFlags). */
@@ -62,6 +63,17 @@ export interface Target {
 export const FILE_FLAGS: Flags = { 'filename,f': 'list', 'recursive,R': 'switch' };
 export const CHOOSING_FLAGS: Flags = { ...FILE_FLAGS, 'selector,l': 'text', all: 'switch' };
 
+/** What says where an object lies must be a text; '' = it is. */
+function faultOfNames({ metadata }: Manifest): string {
+  for (const field of ['name', 'namespace', 'generateName']) {
+    const value: unknown = Object(metadata)[field] ?? '';
+    const type = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    if (type !== 'string')
+      return `${type} into Go struct field ObjectMeta.metadata.${field} of type string`;
+  }
+  return '';
+}
+
 /** `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b`, or the files of `-f`. */
 export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
   const targets: Target[] = [];
@@ -70,10 +82,17 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
     return { kind, name, namespace: isEverywhere ? undefined : shell.namespace };
   };
   for (const source of manifestsOf(shell)) {
+    const fault = faultOfNames(source.manifest);
+    if (fault !== '') {
+      shell.fail(`unable to decode "${source.file}": json: cannot unmarshal ${fault}`);
+      continue;
+    }
     const kind = yield* kindOfManifest(terminalOf(shell), source.manifest, source.file);
-    const { name = '', namespace = shell.namespace } = (source.manifest.metadata ?? {}) as Partial<
-      KubeObject['metadata']
-    >;
+    const own: Partial<KubeObject['metadata']> = Object(source.manifest.metadata);
+    const [name, namespace] = [
+      wellFormed(own.name ?? ''),
+      wellFormed(own.namespace || shell.namespace),
+    ];
     if (kind !== null)
       targets.push({ kind, name, namespace: kind.isNamespaced ? namespace : undefined, source });
   }

@@ -1,6 +1,6 @@
 import { parse } from 'shell-quote';
 import { kubectl, type Machine } from './kubectlLine';
-import type { Program } from './program';
+import { type Program, wellFormed } from './program';
 
 /** As much of a shell as one needs around kubectl: pipes into a few filters, `>`, `<`, `&&`, `||` and `;`. */
 
@@ -18,7 +18,7 @@ interface Pipeline {
 
 /** Runs a line; returns its exit code. */
 export function* runLine(line: string, machine: Machine): Program<number> {
-  const pipelines = pipelinesOf(line);
+  const pipelines = pipelinesOf(wellFormed(line));
   if (typeof pipelines === 'string') {
     machine.err(`sh: ${pipelines}\n`);
     return 2;

@@ -147,24 +147,18 @@ export function* writtenOf(shell: Shell): Program<Written[]> {
     )
       return [];
     const fault =
-      typeof (name ?? '') !== 'string'
-        ? `unable to decode "${file}": json: cannot unmarshal ${goTypeOf(name)} into Go struct field ObjectMeta.metadata.name of type string`
-        : shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
-          ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
-          : faultOfSegment('resource name', name ?? '') ||
-            faultOfSegment('namespace', namespace ?? '');
+      shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
+        ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
+        : faultOfSegment('resource name', name) || faultOfSegment('namespace', namespace ?? '');
     if (fault !== '') {
       shell.fail(fault);
       return [];
     }
     // The server judges the rest.
     const object = { ...manifest, metadata: { ...metadata, ...(namespace && { namespace }) } };
-    return { kind, name: name ?? '', namespace, file, object: object as unknown as KubeObject };
+    return { kind, name, namespace, file, object: object as unknown as KubeObject };
   });
 }
-
-const goTypeOf = (value: unknown) =>
-  Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
 
 /** With such a sign the request would go to another object. */
 function faultOfSegment(what: string, name: string): string {
