@@ -51,7 +51,6 @@ export const GET: KubectlCommand = {
   run: get,
 };
 
-const HINT = "\nSee 'kubectl get -h' for help and examples";
 const TABLES = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
 /** An object, and its cells where a table has been asked for. */
@@ -70,7 +69,7 @@ function* get(shell: Shell): Program {
   const { args, has, isOn, text } = shell;
   if (has('raw')) return yield* raw(shell);
   const [format] = outputOf(shell);
-  const isTable = format === '' || format === 'wide';
+  const isTable = format === '' || text('output') === 'wide';
   const print =
     isTable || /^custom-columns(-file)?$/.test(format)
       ? null
@@ -82,13 +81,18 @@ function* get(shell: Shell): Program {
       'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
     );
     fatal(
-      `Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).${HINT}`,
+      `Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee 'kubectl get -h' for help and examples`,
     );
   }
   if (isOn('show-labels') && !isTable)
     fatal(`--show-labels option cannot be used with ${text('output')} printer`);
   if (isOn('output-watch-events') && !isWatching)
     fatal('--output-watch-events option can only be used with --watch or --watch-only');
+  if (args.length > 0 && has('filename'))
+    fatal(
+      'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
+    );
+  if (args[0] === '') fatal(`the server doesn't have a resource type ""`);
   const targets = yield* targetsOf(shell);
   if (targets.some(({ name }) => name !== '') && !has('filename')) {
     if (text('field-selector') !== '')
@@ -98,12 +102,12 @@ function* get(shell: Shell): Program {
   }
   if (text('subresource') !== '' && targets.some(({ name }) => name === ''))
     fatal('subresource cannot be used when bulk resources are specified');
-  const hasKinds = new Set(targets.map(({ kind }) => nameOf(kind, ''))).size > 1;
+
   if (isWatching) {
     const [target, ...more] = targets;
     if (target === undefined || more.length > 0)
       return fatal(
-        hasKinds
+        areMixed(targets)
           ? 'you may only specify a single resource type'
           : `watch is only supported on individual resources and resource collections - ${targets.length} resources were found`,
       );
@@ -153,7 +157,7 @@ function* get(shell: Shell): Program {
       linesFor(
         shell,
         true,
-        hasKinds,
+        areMixed(sheets),
       )({
         ...sheet,
         kind: { ...sheet.kind, isNamespaced: isPlaced(sheet) },
@@ -167,6 +171,10 @@ function* get(shell: Shell): Program {
   shell.err(`No resources found${isWithin ? ` in ${shell.namespace} namespace.` : ''}\n`);
 }
 
+function areMixed(all: readonly { readonly kind: Kind }[]): boolean {
+  return new Set(all.map(({ kind }) => nameOf(kind, ''))).size > 1;
+}
+
 function* raw(shell: Shell): Program {
   const path = shell.text('raw');
   if (shell.args.length > 0 || shell.has('filename'))
@@ -175,7 +183,7 @@ function* raw(shell: Shell): Program {
     fatal(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     );
-  if (shell.has('output')) fatal(`--raw and --output are mutually exclusive${HINT}`);
+  if (shell.has('output')) fatal('--raw and --output are mutually exclusive');
   if (!path.startsWith('/'))
     fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request`);
   const line = (value: unknown) => `${JSON.stringify(value)}\n`;

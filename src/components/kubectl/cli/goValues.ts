@@ -2,7 +2,7 @@ import { isFields } from '../../apiserver/sim/patching';
 
 /** JSON as Go's libraries write it: `fmt`, `encoding/json`, and the YAML of sigs.k8s.io/yaml. */
 
-export const byText = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
+export const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Go writes a map by its sorted keys. */
 export function entriesOf(value: object, order = byText): [string, unknown][] {

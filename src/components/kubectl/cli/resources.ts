@@ -95,7 +95,7 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
   }
   if (names.length > 0 && shell.text('selector') !== '')
     fatal('name cannot be provided when a selector is specified');
-  for (const type of types.split(',').filter(Boolean)) {
+  for (const type of new Set(types.split(',').filter(Boolean))) {
     const category = KINDS.filter(({ categories }) => categories.includes(type));
     for (const kind of category.length > 0 ? category : [yield* kindCalled(shell, type)])
       targets.push(...(names.length > 0 ? names : ['']).map((name) => placed(kind, name)));

@@ -50,6 +50,10 @@ export function kubectlDriver(file: Recording, by: 'kubectl' | 'console' = 'kube
   const lacks = (step: Step) => {
     if (absent !== undefined) return absent.missing;
     if (by === 'console' && needsHelm) return 'helm';
+    if (by === 'console' && step.run.includes(' --server=')) return 'a second server';
+    // `serve` reads them from a package that the page does not ship.
+    if (by === 'console' && /^DESCRIPTION:\n {4}\w/m.test(step.stdout))
+      return 'descriptions of fields';
     return unknown ?? missingIn(step);
   };
 
