@@ -147,12 +147,11 @@ export function* writtenOf(shell: Shell): Program<Written[]> {
     )
       return [];
     const fault =
-      typeof (name ?? '') !== 'string'
-        ? `unable to decode "${file}": json: cannot unmarshal ${goTypeOf(name)} into Go struct field ObjectMeta.metadata.name of type string`
-        : shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
-          ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
-          : faultOfSegment('resource name', name ?? '') ||
-            faultOfSegment('namespace', namespace ?? '');
+      faultOfTypes(file, metadata) ||
+      (shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
+        ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
+        : faultOfSegment('resource name', name ?? '') ||
+          faultOfSegment('namespace', namespace ?? ''));
     if (fault !== '') {
       shell.fail(fault);
       return [];
@@ -161,6 +160,14 @@ export function* writtenOf(shell: Shell): Program<Written[]> {
     const object = { ...manifest, metadata: { ...metadata, ...(namespace && { namespace }) } };
     return { kind, name: name ?? '', namespace, file, object: object as unknown as KubeObject };
   });
+}
+
+/** These two kubectl uses itself, so the server would never see what is wrong with them. */
+function faultOfTypes(file: string, { name, annotations }: Record<string, unknown>): string {
+  const told = (value: unknown, field: string, type: string) =>
+    `unable to decode "${file}": json: cannot unmarshal ${goTypeOf(value)} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
+  if (typeof (name ?? '') !== 'string') return told(name, 'name', 'string');
+  return isFields(annotations ?? {}) ? '' : told(annotations, 'annotations', 'map[string]string');
 }
 
 const goTypeOf = (value: unknown) =>
