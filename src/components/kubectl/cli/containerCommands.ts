@@ -1,9 +1,10 @@
-import { pathOf } from '../../../kube/api';
+import { keyOf, pathOf } from '../../../kube/api';
 import { METRICS, type PodMetrics } from '../../../kube/autoscalers';
 import { milliValueOf, unitsOf } from '../../../kube/quantity';
 import { parseTime } from '../../../kube/time';
 import type { Deployment, KubeList, Node, Pod } from '../../../kube/types';
 import { selectorText } from '../../apiserver/kinds/columns';
+import { goDuration } from '../../kubelet/sim/starting';
 import { refusedWith } from '../sim/complaints';
 import {
   attempt,
@@ -64,8 +65,10 @@ function* sampled<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: 
     const query = `labelSelector=${encodeURIComponent(shell.text('selector'))}`;
     return (yield* must<{ items: T[] }>(shell, { method: 'GET', path: `${path}?${query}` })).items;
   }
-  const objects = yield* read<Pod | Node>('v1');
-  return { objects, samples: yield* read<Sample>(METRICS) };
+  const samples = yield* read<Sample>(METRICS);
+  // Pods themselves are asked for only to say why there are no samples.
+  const isEnough = resource === 'pods' && samples.length > 0;
+  return { samples, objects: isEnough ? [] : yield* read<Pod | Node>('v1') };
 }
 
 /** The most first, where `--sort-by` says of what; else as the server has them, which is by name. */
@@ -110,7 +113,12 @@ function* topPods(shell: Shell): Program {
     'pods',
     isEverywhere ? undefined : shell.namespace,
   );
-  if (samples.length === 0 && objects.length > 0) fatal('metrics not available yet');
+  for (const { metadata } of objects) {
+    const age = Math.round(shell.now() * 1_000) - parseTime(metadata.creationTimestamp);
+    if (age > 120_000_000)
+      fatal(`Metrics not available for pod ${keyOf({ metadata })}, age: ${goDuration(age)}`);
+  }
+  if (objects.length > 0) fatal('metrics not available yet');
   if (samples.length === 0)
     return shell.err(
       `No resources found${isEverywhere ? '' : ` in ${shell.namespace} namespace.`}\n`,

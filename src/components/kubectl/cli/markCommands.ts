@@ -78,11 +78,11 @@ function* mark(shell: Shell, what: 'label' | 'annotation'): Program {
       .filter(([key]) => what === 'label' || key !== 'kubernetes.io/change-cause')
       .map(([key]) => `'${key}' already has a value (${before.get(key)})`);
     if (taken.length > 0) {
-      shell.fail(
-        what === 'label'
-          ? aggregate(taken.map((one) => `${one}, and --overwrite is false`))
-          : `--overwrite is false but found the following declared annotation(s): ${taken.join('; ')}`,
-      );
+      if (what === 'label') for (const one of taken) shell.fail(`${one}, and --overwrite is false`);
+      else
+        shell.fail(
+          `--overwrite is false but found the following declared annotation(s): ${taken.join('; ')}`,
+        );
       continue;
     }
     const metadata = {

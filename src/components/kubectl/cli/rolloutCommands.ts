@@ -201,9 +201,9 @@ function* history(shell: Shell): Program {
   }
 }
 
-/** With its tabs as they are: no tabwriter sets it. */
+/** With its tabs as they are: no tabwriter sets it, and a further label has nothing before its tab. */
 function describedTemplate(template: Template): string {
-  return `${indented(templateLines(template), '').join('\n')}\n`;
+  return `${indented(templateLines(template), '').join('\n')}\n`.replace(/^ +\t/gm, '\t');
 }
 
 function* rollBack(shell: Shell): Program {
