@@ -70,6 +70,11 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
     return { kind, name, namespace: isEverywhere ? undefined : shell.namespace };
   };
   for (const source of manifestsOf(shell)) {
+    const fault = faultOfTypes(source.file, source.manifest.metadata);
+    if (fault !== '') {
+      shell.fail(fault);
+      continue;
+    }
     const kind = yield* kindOfManifest(terminalOf(shell), source.manifest, source.file);
     const { name = '', namespace = shell.namespace } = (source.manifest.metadata ?? {}) as Partial<
       KubeObject['metadata']
@@ -101,6 +106,19 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
       targets.push(...(names.length > 0 ? names : ['']).map((name) => placed(kind, name)));
   }
   return targets;
+}
+
+/** These fields kubectl uses itself, so the server would never see what is wrong with them. */
+function faultOfTypes(file: string, metadata: unknown): string {
+  for (const field of ['name', 'namespace', 'annotations']) {
+    const value = isFields(metadata) ? (metadata[field] ?? null) : null;
+    const found = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    const [wanted, type] =
+      field === 'annotations' ? ['object', 'map[string]string'] : ['string', 'string'];
+    if (value !== null && found !== wanted)
+      return `unable to decode "${file}": json: cannot unmarshal ${found} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
+  }
+  return '';
 }
 
 /** Of one object, or of the list with the command's selectors; `more` = further parts of the query. */

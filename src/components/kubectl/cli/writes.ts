@@ -147,11 +147,10 @@ export function* writtenOf(shell: Shell): Program<Written[]> {
     )
       return [];
     const fault =
-      faultOfTypes(file, metadata) ||
-      (shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
+      shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
         ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
         : faultOfSegment('resource name', name ?? '') ||
-          faultOfSegment('namespace', namespace ?? ''));
+          faultOfSegment('namespace', namespace ?? '');
     if (fault !== '') {
       shell.fail(fault);
       return [];
@@ -161,17 +160,6 @@ export function* writtenOf(shell: Shell): Program<Written[]> {
     return { kind, name: name ?? '', namespace, file, object: object as unknown as KubeObject };
   });
 }
-
-/** These two kubectl uses itself, so the server would never see what is wrong with them. */
-function faultOfTypes(file: string, { name, annotations }: Record<string, unknown>): string {
-  const told = (value: unknown, field: string, type: string) =>
-    `unable to decode "${file}": json: cannot unmarshal ${goTypeOf(value)} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
-  if (typeof (name ?? '') !== 'string') return told(name, 'name', 'string');
-  return isFields(annotations ?? {}) ? '' : told(annotations, 'annotations', 'map[string]string');
-}
-
-const goTypeOf = (value: unknown) =>
-  Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
 
 /** With such a sign the request would go to another object. */
 function faultOfSegment(what: string, name: string): string {
