@@ -63,17 +63,6 @@ export interface Target {
 export const FILE_FLAGS: Flags = { 'filename,f': 'list', 'recursive,R': 'switch' };
 export const CHOOSING_FLAGS: Flags = { ...FILE_FLAGS, 'selector,l': 'text', all: 'switch' };
 
-/** What says where an object lies must be a text; '' = it is. */
-function faultOfNames({ metadata }: Manifest): string {
-  for (const field of ['name', 'namespace', 'generateName']) {
-    const value: unknown = Object(metadata)[field] ?? '';
-    const type = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
-    if (type !== 'string')
-      return `${type} into Go struct field ObjectMeta.metadata.${field} of type string`;
-  }
-  return '';
-}
-
 /** `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b`, or the files of `-f`. */
 export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
   const targets: Target[] = [];
@@ -82,9 +71,9 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
     return { kind, name, namespace: isEverywhere ? undefined : shell.namespace };
   };
   for (const source of manifestsOf(shell)) {
-    const fault = faultOfNames(source.manifest);
+    const fault = faultOfTypes(source.file, source.manifest.metadata);
     if (fault !== '') {
-      shell.fail(`unable to decode "${source.file}": json: cannot unmarshal ${fault}`);
+      shell.fail(fault);
       continue;
     }
     const kind = yield* kindOfManifest(terminalOf(shell), source.manifest, source.file);
@@ -120,6 +109,19 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
       targets.push(...(names.length > 0 ? names : ['']).map((name) => placed(kind, name)));
   }
   return targets;
+}
+
+/** These fields kubectl uses itself, so the server would never see what is wrong with them. */
+function faultOfTypes(file: string, metadata: unknown): string {
+  for (const field of ['name', 'namespace', 'generateName', 'annotations']) {
+    const value = isFields(metadata) ? (metadata[field] ?? null) : null;
+    const found = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    const [wanted, type] =
+      field === 'annotations' ? ['object', 'map[string]string'] : ['string', 'string'];
+    if (value !== null && found !== wanted)
+      return `unable to decode "${file}": json: cannot unmarshal ${found} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
+  }
+  return '';
 }
 
 /** Of one object, or of the list with the command's selectors; `more` = further parts of the query. */
