@@ -9,16 +9,16 @@ function running() {
   const cluster = new KubeCluster({
     cluster: { nodes: 1, metrics: true },
     objects: [web(2)],
-    ready: 50,
+    ready: 35,
   });
   return { cluster, kubectl: (words: string) => typeLine(cluster, `kubectl ${words}`) };
 }
 
-test.each(['client', 'server'])('--dry-run=%s changes nothing', (how) => {
+test("a dry run changes nothing, be it the client's or the server's", () => {
   const { cluster, kubectl } = running();
   kubectl('set image deploy/web web=nginx:2');
   kubectl('rollout status deploy/web');
-  cluster.for(10);
+  cluster.for(4);
   const specs = () =>
     ['deployments', 'minions', 'pods'].flatMap((place) =>
       cluster
@@ -39,8 +39,8 @@ test.each(['client', 'server'])('--dry-run=%s changes nothing', (how) => {
     'scale deploy/web --replicas=0 --current-replicas=2',
     'set env deploy/web A=1',
     'rollout undo deploy/web',
-  ]) {
-    const { stdout, stderr, exit } = kubectl(`${words} --dry-run=${how}`);
+  ].flatMap((one) => [`${one} --dry-run=client`, `${one} --dry-run=server`])) {
+    const { stdout, stderr, exit } = kubectl(words);
     expect([words, stderr, exit]).toEqual([words, '', 0]);
     expect(stdout).toMatch(/dry run\)\n$/);
   }

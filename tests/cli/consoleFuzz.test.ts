@@ -220,7 +220,7 @@ test(
     const start = new KubeCluster({
       cluster: { nodes: 2, metrics: true },
       objects: OBJECTS,
-      ready: 25,
+      ready: 12,
     });
     const exits: number[] = [];
     const answers = (typed: string, text: string) => {

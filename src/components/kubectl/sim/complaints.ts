@@ -55,14 +55,14 @@ export function isOfConnection(text: string): boolean {
   return /^(The connection to the server|Unable to connect)/.test(text);
 }
 
-function invalid({ details = {} }: Status): string {
+function invalid({ details = {}, message }: Status): string {
   const { kind = '', name = '', causes = [] } = details;
   const what =
     kind === '' && name === ''
       ? 'The request is invalid'
       : `The ${kind} ${JSON.stringify(name)} is invalid`;
   const told = [...new Set(causes.map(({ field = '', message = '' }) => `${field}: ${message}`))];
-  if (told.length === 0) return what;
+  if (told.length === 0) return message && !kind && !name ? `${what}: ${message}` : what;
   return told.length === 1
     ? `${what}: ${told[0]}`
     : [`${what}: `, ...told.map((one) => `* ${one}`)].join('\n');
