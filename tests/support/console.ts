@@ -13,7 +13,7 @@ export function typeLine(
       -1,
     );
   const before = last()?.number;
-  cluster.type({ do: 'kubectl', command, files });
+  cluster.act({ do: 'kubectl', command, files });
   for (
     let i = 0;
     i < seconds * 20 && (last()?.number === before || last()?.exit === undefined);

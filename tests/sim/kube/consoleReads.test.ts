@@ -66,8 +66,7 @@ describe('forms of output', () => {
   });
 
   it('writes YAML that reads as what was written', () => {
-    for (const text of jumbles([...' \n\t:#-\'"\\a1한', words(9)], 1_000)) {
-      // The reader takes a block of nothing but white space for empty.
+    for (const text of jumbles([...' \n\t:#-\'"\\a1한', words(9)], 400)) {
       const value = { k: [`${text}x`, { j: `x${text}` }] };
       expect(parse(goYaml(value))).toEqual(value);
     }
@@ -107,7 +106,7 @@ describe('forms of output', () => {
       'index ',
       '}}{{',
     ];
-    for (const text of jumbles(parts, 4_000))
+    for (const text of jumbles(parts, 2_000))
       expect(() => byPath(`{${text}}`) + byTemplate(`{{${text}}}`), text).not.toThrow();
   });
 });

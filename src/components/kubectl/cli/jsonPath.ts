@@ -62,7 +62,7 @@ export function foundText(values: readonly unknown[]): string {
 }
 
 /** Loops within loops must not hold up the simulation. */
-export const MOST_STEPS = 1_000_000;
+export const MOST_STEPS = 400_000;
 
 function results(path: JsonPath, value: unknown, isStrict: boolean, steps: { left: number }) {
   const found: unknown[][] = [];
