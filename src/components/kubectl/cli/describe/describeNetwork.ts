@@ -130,7 +130,10 @@ function sliceLines({ metadata, addressType, ports, endpoints }: EndpointSlice):
     indented([
       section('Conditions', field('Ready', one.conditions?.ready ?? UNSET)),
       field('Hostname', one.hostname ?? UNSET),
-      ifSet('TargetRef', one.targetRef && `${one.targetRef.kind}/${one.targetRef.name}`),
+      ifSet(
+        'TargetRef',
+        one.targetRef && `${one.targetRef.kind ?? ''}/${one.targetRef.name ?? ''}`,
+      ),
       field('NodeName', one.nodeName ?? UNSET),
       field('Zone', one.zone ?? UNSET),
     ]),
