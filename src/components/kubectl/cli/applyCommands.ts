@@ -1,4 +1,3 @@
-import { structuredPatch } from 'diff';
 import { isSameJson } from '../../../kernel/json';
 import type { Ask } from '../../../kube/client/apiClient';
 import { timestamp } from '../../../kube/time';
@@ -31,6 +30,7 @@ import {
   targetsOf,
   WRITING_FLAGS,
 } from './resources';
+import { hunksOf } from './unifiedDiff';
 import {
   checked,
   MAKING_FLAGS,
@@ -50,8 +50,8 @@ import {
 
 /** Documents that cannot be read are complained of, and the others go on. */
 function* filesFor(command: string, shell: Shell): Program<Written[]> {
-  if (!shell.has('filename')) fatal('must specify one of -f and -k');
   if (shell.args.length > 0) misused(command, `Unexpected args: [${shell.args.join(' ')}]`);
+  if (!shell.has('filename')) fatal('must specify one of -f and -k');
   const reading = noting(shell);
   const all = yield* writtenOf(reading);
   if (all.length === 0 && !reading.hasFailed() && command !== 'diff')
@@ -143,7 +143,10 @@ function* applyOne(
     }
     step = errand.next(heard);
   }
-  return result;
+  // On the client's side the real one compares nothing.
+  return dry === 'client' && result.done === 'unchanged'
+    ? { ...result, done: 'configured' }
+    : result;
 }
 
 /** Anybody can write anything into an annotation. */
@@ -172,10 +175,9 @@ function* viewLastApplied(shell: Shell): Program {
       'apply view-last-applied',
       'You must provide one or more resources by argument or filename.',
     );
-  for (const { object, name } of yield* objectsOf(shell, targets)) {
-    const applied =
-      lastAppliedIn(object) ??
-      fatal(`no last-applied-configuration annotation found on resource: ${name}`);
+  for (const { object } of yield* objectsOf(shell, targets)) {
+    const applied = lastAppliedIn(object);
+    if (applied === null) continue;
     shell.out(
       format === 'yaml'
         ? asYaml(applied)
@@ -185,10 +187,6 @@ function* viewLastApplied(shell: Shell): Program {
 }
 
 function* createFiles(shell: Shell): Program {
-  if (!shell.has('filename') && shell.args.length > 0)
-    fatal(
-      `unknown command "${shell.args[0]}" for "kubectl create"; kubectl help lists what it can make`,
-    );
   const print = printer(shell);
   for (const { kind, object, file } of yield* filesFor('create', shell)) {
     const heard = yield* post(shell, kind, object, 'kubectl-create');
@@ -263,23 +261,17 @@ function* differenceOf(shell: Shell, one: Written): Program<string> {
   const [from = '', to = ''] = masked(live, merged).map((each) =>
     each === null ? '' : asYaml(shown(shell, each)),
   );
-  const { hunks } = structuredPatch('', '', from, to, '', '', { context: 3 });
-  if (hunks.length === 0) return '';
+  const hunks = hunksOf(from, to);
+  if (hunks === '') return '';
   const file = [kind.apiVersion.replace('/', '.'), kind.kind, namespace, name].join('.');
   const time = timestamp(0, Math.round(shell.now() * 1_000))
     .replace('T', ' ')
     .replace('Z', '.000000000 +0000');
-  const range = (start: number, lines: number) =>
-    lines === 1 ? start : `${lines === 0 ? start - 1 : start},${lines}`;
   return [
     `diff -u -N LIVE-1/${file} MERGED-1/${file}`,
     `--- LIVE-1/${file}\t${time}`,
     `+++ MERGED-1/${file}\t${time}`,
-    ...hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [
-      `@@ -${range(oldStart, oldLines)} +${range(newStart, newLines)} @@`,
-      ...lines,
-    ]),
-    '',
+    hunks,
   ].join('\n');
 }
 

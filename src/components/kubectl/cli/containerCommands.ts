@@ -1,11 +1,11 @@
-import { pathOf } from '../../../kube/api';
+import { keyOf, pathOf } from '../../../kube/api';
 import { METRICS, type PodMetrics } from '../../../kube/autoscalers';
 import { milliValueOf, unitsOf } from '../../../kube/quantity';
 import { parseTime } from '../../../kube/time';
 import type { Deployment, KubeList, Node, Pod } from '../../../kube/types';
 import { selectorText } from '../../apiserver/kinds/columns';
+import { goDuration } from '../../kubelet/sim/starting';
 import { refusedWith } from '../sim/complaints';
-import { misused } from './altering';
 import {
   attempt,
   type Flags,
@@ -17,6 +17,7 @@ import {
   type Shell,
 } from './program';
 import { objectsOf, tabulated, targetsOf } from './resources';
+import { misused } from './writes';
 
 /**
  * What looks into containers (kubectl pkg/cmd/top, logs, exec, attach, portforward). Their use is measured where the
@@ -45,6 +46,7 @@ function* sampled<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: 
   const [name, more] = shell.args;
   if (more !== undefined)
     misused(`top ${resource.slice(0, -1)}`, `${resource.slice(0, -1)} [NAME | -l label]`);
+  if (name === '') fatal('resource name may not be empty');
   if (!['', 'cpu', 'memory'].includes(shell.text('sort-by')))
     fatal('--sort-by accepts only cpu or memory');
   if (name !== undefined && shell.text('selector') !== '')
@@ -63,8 +65,10 @@ function* sampled<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: 
     const query = `labelSelector=${encodeURIComponent(shell.text('selector'))}`;
     return (yield* must<{ items: T[] }>(shell, { method: 'GET', path: `${path}?${query}` })).items;
   }
-  const objects = yield* read<Pod | Node>('v1');
-  return { objects, samples: yield* read<Sample>(METRICS) };
+  const samples = yield* read<Sample>(METRICS);
+  // Pods themselves are asked for only to say why there are no samples.
+  const isEnough = resource === 'pods' && samples.length > 0;
+  return { samples, objects: isEnough ? [] : yield* read<Pod | Node>('v1') };
 }
 
 /** The most first, where `--sort-by` says of what; else as the server has them, which is by name. */
@@ -109,7 +113,12 @@ function* topPods(shell: Shell): Program {
     'pods',
     isEverywhere ? undefined : shell.namespace,
   );
-  if (samples.length === 0 && objects.length > 0) fatal('metrics not available yet');
+  for (const { metadata } of objects) {
+    const age = Math.round(shell.now() * 1_000) - parseTime(metadata.creationTimestamp);
+    if (age > 120_000_000)
+      fatal(`Metrics not available for pod ${keyOf({ metadata })}, age: ${goDuration(age)}`);
+  }
+  if (objects.length > 0) fatal('metrics not available yet');
   if (samples.length === 0)
     return shell.err(
       `No resources found${isEverywhere ? '' : ` in ${shell.namespace} namespace.`}\n`,
@@ -132,7 +141,12 @@ function* topPods(shell: Shell): Program {
 }
 
 /** The pod of that name, or one of the workload's or the Service's: a running one first. */
-function* podCalled(shell: Shell, written: string, fail: Shell['fail'] = fatal): Program<Pod> {
+function* podCalled(
+  shell: Shell,
+  written: string,
+  doing = 'attach to',
+  fail: Shell['fail'] = fatal,
+): Program<Pod> {
   const targets = yield* targetsOf(shell, written.includes('/') ? [written] : ['pods', written]);
   if (written === '') fatal('resource name may not be empty');
   const [found] = yield* objectsOf({ ...shell, fail }, targets);
@@ -142,10 +156,12 @@ function* podCalled(shell: Shell, written: string, fail: Shell['fail'] = fatal):
   const text = selectorText(
     found.kind.kind === 'Service' ? { matchLabels: Object(selector) } : selector,
   );
-  if (selector === undefined || text === '')
-    fatal(
-      `cannot attach to *v1.${found.kind.kind}: selector for *v1.${found.kind.kind} not implemented`,
-    );
+  const type = `*v1.${found.kind.kind}`;
+  const why =
+    found.kind.kind === 'Service'
+      ? `invalid service '${found.name}': Service is defined without a selector`
+      : `selector for ${type} not implemented`;
+  if (selector === undefined || text === '') fatal(`cannot ${doing} ${type}: ${why}`);
   const pods = yield* podsOf(shell, text);
   const rank = ({ spec, status }: Pod) =>
     Number(!spec.nodeName) + Number(status.phase !== 'Running');
@@ -200,7 +216,7 @@ function* logs(shell: Shell): Program {
   const pods =
     written === undefined
       ? yield* podsOf(shell, selector)
-      : [yield* podCalled(shell, written, fail)];
+      : [yield* podCalled(shell, written, 'get the logs from', fail)];
   if (pods.length === 0) shell.err(`No resources found in ${shell.namespace} namespace.\n`);
   for (const pod of pods) {
     const { name } = pod.metadata;

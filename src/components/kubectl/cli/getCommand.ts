@@ -9,7 +9,7 @@ import { nameOf } from '../sim/errands';
 import type { Heard } from '../types';
 import { byText, goText, goType } from './goValues';
 import { Flaw, findAll, type JsonPath, parseField } from './jsonPath';
-import { listOf, outputOf, printerOf, tableWriter } from './objectPrinters';
+import { ageAt, listOf, outputOf, printerOf, tableWriter } from './objectPrinters';
 import {
   attempt,
   changes,
@@ -51,7 +51,6 @@ export const GET: KubectlCommand = {
   run: get,
 };
 
-const HINT = "\nSee 'kubectl get -h' for help and examples";
 const TABLES = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
 /** An object, and its cells where a table has been asked for. */
@@ -70,7 +69,7 @@ function* get(shell: Shell): Program {
   const { args, has, isOn, text } = shell;
   if (has('raw')) return yield* raw(shell);
   const [format] = outputOf(shell);
-  const isTable = format === '' || format === 'wide';
+  const isTable = format === '' || text('output') === 'wide';
   const print =
     isTable || /^custom-columns(-file)?$/.test(format)
       ? null
@@ -82,13 +81,18 @@ function* get(shell: Shell): Program {
       'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
     );
     fatal(
-      `Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).${HINT}`,
+      `Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee 'kubectl get -h' for help and examples`,
     );
   }
   if (isOn('show-labels') && !isTable)
     fatal(`--show-labels option cannot be used with ${text('output')} printer`);
   if (isOn('output-watch-events') && !isWatching)
-    fatal(`--output-watch-events option can only be used with --watch or --watch-only${HINT}`);
+    fatal('--output-watch-events option can only be used with --watch or --watch-only');
+  if (args.length > 0 && has('filename'))
+    fatal(
+      'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
+    );
+  if (args[0] === '') fatal(`the server doesn't have a resource type ""`);
   const targets = yield* targetsOf(shell);
   if (targets.some(({ name }) => name !== '') && !has('filename')) {
     if (text('field-selector') !== '')
@@ -96,12 +100,14 @@ function* get(shell: Shell): Program {
     if (isOn('all-namespaces') && targets.some(({ kind }) => kind.isNamespaced))
       fatal('a resource cannot be retrieved by name across all namespaces');
   }
-  const hasKinds = new Set(targets.map(({ kind }) => nameOf(kind, ''))).size > 1;
+  if (text('subresource') !== '' && targets.some(({ name }) => name === ''))
+    fatal('subresource cannot be used when bulk resources are specified');
+
   if (isWatching) {
     const [target, ...more] = targets;
     if (target === undefined || more.length > 0)
       return fatal(
-        hasKinds
+        areMixed(targets)
           ? 'you may only specify a single resource type'
           : `watch is only supported on individual resources and resource collections - ${targets.length} resources were found`,
       );
@@ -134,25 +140,52 @@ function* get(shell: Shell): Program {
     for (const value of isOne ? objects : [listOf(objects)]) shell.out(print(value));
     return;
   }
-  // Custom columns have their heading even over nothing.
-  const texts = (isTable || filled.length > 0 ? filled : sheets.slice(0, 1)).map((sheet) =>
-    linesFor(shell, isTable, hasKinds)({ ...sheet, rows: sorted(shell, sheet.rows) }),
-  );
+  if (!isTable && sheets[0] !== undefined) {
+    // Custom columns are one table for all kinds, with its heading even over nothing.
+    const rows = sorted(
+      shell,
+      filled.flatMap((sheet) => sheet.rows),
+    );
+    return shell.out(linesFor(shell, false)({ ...sheets[0], rows }));
+  }
+  if (sheets.length > 1 && text('sort-by') !== '') fatal(notSortable(text('sort-by')));
+  // Once a kind has had the column of namespaces, all that follow have it.
+  const isPlaced = (sheet: Sheet) =>
+    sheets.slice(0, sheets.indexOf(sheet) + 1).some(({ kind }) => kind.isNamespaced);
+  const texts = filled
+    .map((sheet) =>
+      linesFor(
+        shell,
+        true,
+        areMixed(sheets),
+      )({
+        ...sheet,
+        kind: { ...sheet.kind, isNamespaced: isPlaced(sheet) },
+        rows: sorted(shell, sheet.rows),
+      }),
+    )
+    .filter((table) => table !== '');
   shell.out(texts.join(isOn('no-headers') ? '' : '\n'));
   if (texts.length > 0 || hasFailed) return;
-  const isPlaced = targets.some(({ namespace }) => namespace !== undefined);
-  shell.err(`No resources found${isPlaced ? ` in ${shell.namespace} namespace.` : ''}\n`);
+  const isWithin = targets.every(({ namespace }) => namespace !== undefined);
+  shell.err(`No resources found${isWithin ? ` in ${shell.namespace} namespace.` : ''}\n`);
+}
+
+function areMixed(all: readonly { readonly kind: Kind }[]): boolean {
+  return new Set(all.map(({ kind }) => nameOf(kind, ''))).size > 1;
 }
 
 function* raw(shell: Shell): Program {
   const path = shell.text('raw');
+  if (shell.args.length > 0 || shell.has('filename'))
+    fatal('arguments may not be passed when --raw is specified');
   if (shell.isOn('watch') || shell.isOn('watch-only') || shell.has('selector'))
     fatal(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     );
-  if (shell.has('output')) fatal(`--raw and --output are mutually exclusive${HINT}`);
+  if (shell.has('output')) fatal('--raw and --output are mutually exclusive');
   if (!path.startsWith('/'))
-    fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request${HINT}`);
+    fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request`);
   const line = (value: unknown) => `${JSON.stringify(value)}\n`;
   if (!/[?&]watch=(?!false|0)|\/v\w+\/watch\//.test(path)) {
     const body = yield* must<unknown>(shell, { method: 'GET', path });
@@ -195,21 +228,8 @@ function* sheetOf(
     const sheet = sheetIn(target.kind, heard.body, target.name === '');
     rows = [...rows, ...sheet.rows];
     if (metadata.continue) next = [`continue=${encodeURIComponent(metadata.continue)}`];
-    else if (target.name === '' && shell.text('subresource') !== '')
-      return yield* partsOf(shell, target, rows, isTable);
     else return { ...sheet, rows, version: metadata.resourceVersion ?? '' };
   }
-}
-
-/** A subresource has no list: it is read of each object. */
-function* partsOf(shell: Shell, { kind }: Target, rows: readonly Row[], isTable: boolean) {
-  let all: Sheet & { readonly version: string } = { kind, rows: [], version: '' };
-  for (const { name, namespace } of rows.map(({ object }) => object.metadata)) {
-    const one = yield* sheetOf(shell, { kind, name, namespace }, isTable);
-    if (!('rows' in one)) return one;
-    all = { ...one, version: '', rows: [...all.rows, ...one.rows] };
-  }
-  return all;
 }
 
 function sheetIn(kind: Kind, body: unknown, isList: boolean): Sheet {
@@ -314,7 +334,10 @@ function serverColumns(shell: Shell, { kind, columns }: Sheet, hasKind: boolean)
       ({ object }) => object.metadata.namespace ?? '',
     ]),
     // An answer that is no table.
-    ...(own ?? [['NAME', ({ object }: Row) => named(object.metadata.name)] as const]),
+    ...(own ?? [
+      ['NAME', ({ object }: Row) => named(object.metadata.name)] as const,
+      ['AGE', ({ object }: Row) => ageAt(shell, object.metadata.creationTimestamp)] as const,
+    ]),
     ...labels.map(
       (key): Column => [
         key.replace(/.*\//, '').toUpperCase(),
@@ -363,10 +386,14 @@ function sorted(shell: Shell, rows: readonly Row[]): readonly Row[] {
   const path = sound(parseField(field));
   const keyed = rows.map((row) => ({ row, key: valuesAt(path, row.object)[0] }));
   if (keyed.every(({ key }) => key === undefined))
-    fatal(
-      `couldn't find any field with path ${JSON.stringify(`{.${field.replace(/^\{?\.?|\}$/g, '')}}`)} in the list of objects`,
-    );
+    // Of a table, kubectl then says that there is nothing.
+    return rows[0]?.cells ? [] : fatal(notSortable(field));
   return keyed.sort((a, b) => byValue(a.key, b.key)).map(({ row }) => row);
+}
+
+function notSortable(field: string): string {
+  const path = `{.${field.replace(/^\{?\.?|\}$/g, '')}}`;
+  return `couldn't find any field with path ${JSON.stringify(path)} in the list of objects`;
 }
 
 /** What has no value comes first; texts go as quantities where both are, else with their digits as numbers. */

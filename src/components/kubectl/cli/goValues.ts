@@ -2,7 +2,7 @@ import { isFields } from '../../apiserver/sim/patching';
 
 /** JSON as Go's libraries write it: `fmt`, `encoding/json`, and the YAML of sigs.k8s.io/yaml. */
 
-export const byText = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
+export const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Go writes a map by its sorted keys. */
 export function entriesOf(value: object, order = byText): [string, unknown][] {
@@ -88,6 +88,8 @@ function block(value: object, indent: number): string {
   return entriesOf(value, byKey)
     .map(([name, one]) => {
       const key = name.includes('\n') ? JSON.stringify(name) : scalar(name, -Infinity, 0);
+      if (name.length > 128)
+        return `? ${key}${here}: ${isBlock(one) ? block(one, inner) : scalar(one, inner, inner)}`;
       if (!isBlock(one)) return `${key}: ${scalar(one, indent + key.length + 2, inner)}`;
       return Array.isArray(one)
         ? `${key}:${here}${block(one, indent)}`

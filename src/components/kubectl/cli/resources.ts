@@ -18,13 +18,14 @@ import {
   type Program,
   type Shell,
   terminalOf,
+  wellFormed,
 } from './program';
 
 /** Which objects a command is about (cli-runtime, resource.Builder), and how it prints one (PrintFlags). */
 
 /** By any of its names; for one that is not built in the server is asked. */
 export function* kindCalled(shell: Shell, written: string): Program<Kind> {
-  if (shell.has('token')) yield* admitted(shell);
+  if (!(yield* isAdmitted(shell, 5))) fatal(`You must be logged in to the server (${UNKNOWN})`);
   // `deployments.v1.apps`.
   const [, type, version, group = ''] = /^([^.]+)\.(v\d\w*)\.(.*)$/.exec(written) ?? [];
   const found = yield* discovered(terminalOf(shell), (kind) =>
@@ -35,17 +36,19 @@ export function* kindCalled(shell: Shell, written: string): Program<Kind> {
   return found ?? fatal(`the server doesn't have a resource type "${written.split('.')[0]}"`);
 }
 
-/** With a token that nobody knows, kubectl does not get as far as its request: discovery fails, five times. */
-function* admitted(shell: Shell): Program {
-  const why = 'the server has asked for the client to provide credentials';
-  for (let i = 0; i < 5; i += 1) {
-    if ((yield* attempt(shell, { method: 'GET', path: '/api' })).code !== 401) return;
+const UNKNOWN = 'the server has asked for the client to provide credentials';
+
+/** With a token that nobody knows, kubectl does not get as far as its request: discovery fails, so many times. */
+export function* isAdmitted(shell: Shell, tries: number): Program<boolean> {
+  if (!shell.has('token')) return true;
+  for (let i = 0; i < tries; i += 1) {
+    if ((yield* attempt(shell, { method: 'GET', path: '/api' })).code !== 401) return true;
     const time = microTime(0, Math.round(shell.now() * 1_000));
     shell.err(
-      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${why}"\n`,
+      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${UNKNOWN}"\n`,
     );
   }
-  fatal(`You must be logged in to the server (${why})`);
+  return false;
 }
 
 /** `name` '' = all of the kind that the selectors choose; `namespace` undefined = it has none, or all are meant. */
@@ -68,10 +71,17 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
     return { kind, name, namespace: isEverywhere ? undefined : shell.namespace };
   };
   for (const source of manifestsOf(shell)) {
+    const fault = faultOfTypes(source.file, source.manifest.metadata);
+    if (fault !== '') {
+      shell.fail(fault);
+      continue;
+    }
     const kind = yield* kindOfManifest(terminalOf(shell), source.manifest, source.file);
-    const { name = '', namespace = shell.namespace } = (source.manifest.metadata ?? {}) as Partial<
-      KubeObject['metadata']
-    >;
+    const own: Partial<KubeObject['metadata']> = Object(source.manifest.metadata);
+    const [name, namespace] = [
+      wellFormed(own.name ?? ''),
+      wellFormed(own.namespace || shell.namespace),
+    ];
     if (kind !== null)
       targets.push({ kind, name, namespace: kind.isNamespaced ? namespace : undefined, source });
   }
@@ -93,12 +103,25 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
   }
   if (names.length > 0 && shell.text('selector') !== '')
     fatal('name cannot be provided when a selector is specified');
-  for (const type of types.split(',').filter(Boolean)) {
+  for (const type of new Set(types.split(',').filter(Boolean))) {
     const category = KINDS.filter(({ categories }) => categories.includes(type));
     for (const kind of category.length > 0 ? category : [yield* kindCalled(shell, type)])
       targets.push(...(names.length > 0 ? names : ['']).map((name) => placed(kind, name)));
   }
   return targets;
+}
+
+/** These fields kubectl uses itself, so the server would never see what is wrong with them. */
+function faultOfTypes(file: string, metadata: unknown): string {
+  for (const field of ['name', 'namespace', 'generateName', 'annotations']) {
+    const value = isFields(metadata) ? (metadata[field] ?? null) : null;
+    const found = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    const [wanted, type] =
+      field === 'annotations' ? ['object', 'map[string]string'] : ['string', 'string'];
+    if (value !== null && found !== wanted)
+      return `unable to decode "${file}": json: cannot unmarshal ${found} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
+  }
+  return '';
 }
 
 /** Of one object, or of the list with the command's selectors; `more` = further parts of the query. */
@@ -199,6 +222,8 @@ export function documentsOf(shell: Shell, file: string, text: string): Manifest[
       if (!isFields(value)) throw new Error('a document must be a mapping');
       const isList = String(value.kind).endsWith('List') && Array.isArray(value.items);
       manifests.push(...(isList ? (value.items as unknown[]).filter(isFields) : [value]));
+      // Nor does it read on behind one that does not say what it is.
+      if (!value.kind || !value.apiVersion) break;
     } catch (error) {
       // Behind a broken document kubectl reads no further.
       shell.fail(
