@@ -18,7 +18,7 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
   [
     'components',
     /^src\/components\/(?!.*\/page\/(?!panels?\.ts))/,
-    /^(valibot|es-hangul|js-yaml|rfc6902|@marcbachmann\/cel-js)$/,
+    /^(valibot|es-hangul|js-yaml|yaml|shell-quote|rfc6902|@marcbachmann\/cel-js)$/,
   ],
   ['scenario', /^src\/scenario\//, /^(valibot|yaml)$/],
   ['player', /^src\/player\//, /^$/],

@@ -1,12 +1,12 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Http2ServerResponse } from 'node:http2';
 import { fetchYaml, parseBody } from '../../components/apiserver/sim/bodyText';
+import { remarked } from '../../components/kubectl/cli/remarks';
 import type { ApiResponse, ApiWatch, Method } from '../../kube/api';
 import type { KubeList, Pod, Status } from '../../kube/types';
 import type { Caller, Exchange, LiveRun } from './liveRun';
 import { withProse } from './prose';
 import { isProtobuf, UnreadableBody, unpackProtobuf } from './protobuf';
-import { remarked } from './remarks';
 import { entering, leaving, type Visitor } from './tokens';
 
 /**

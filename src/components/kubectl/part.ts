@@ -40,6 +40,7 @@ function stateOf(kube: KubeSpec, seed: number): KubectlState {
     epoch: kube.epoch,
     seed,
     connection: connect(certificate('kubernetes-admin', 'system:masters'), apiServersOf(kube)),
+    spec: kube,
     objects: kube.objects,
     awaited: kube.cloud === undefined ? 0 : kube.kubelets.length,
     files: SortedMap.of(),

@@ -11,6 +11,8 @@ import type { speaker } from './schema';
 
 export interface KubectlState extends ProcessState {
   readonly connection: Connection;
+  /** The cluster's `KubeSpec`, which knows this file: the console remarks on what it does not model. */
+  readonly spec: object;
   /** What is applied as soon as the API server answers. */
   readonly objects: readonly Manifest[];
   /** Nodes that a cloud has to open before that. */

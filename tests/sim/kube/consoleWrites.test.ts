@@ -115,3 +115,9 @@ it('answers a list with holes with a message', () => {
     for (const containers of ['[null]', '[null, 7, {name: a}]', '[[]]'])
       expect(run(`${verb} p`, { p: pod(containers) }).stderr, `${verb} ${containers}`).not.toBe('');
 });
+
+it('warns where the model takes what it does not act on', () => {
+  const { stdout, stderr } = withMap().run('create ingress web --rule=a.example/=web:80');
+  expect(stdout).toBe('ingress.networking.k8s.io/web created\n');
+  expect(stderr).toMatch(/^Warning: Orrery: /);
+});

@@ -17,21 +17,21 @@ import { WAIT } from './waitCommand';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
+  GET,
+  ...DESCRIBE_COMMANDS,
+  ...APPLY_COMMANDS,
+  ...EDIT_COMMANDS,
+  DELETE_COMMAND,
+  ...RUN_COMMANDS,
+  ...CREATE_COMMANDS,
+  ...ACCESS_GENERATORS,
   ...SET_COMMANDS,
   ...ROLLOUT_COMMANDS,
   ...MARK_COMMANDS,
   WAIT,
   ...AUTH_COMMANDS,
   ...CONTAINER_COMMANDS,
-  GET,
   ...SERVER_FACTS,
-  ...APPLY_COMMANDS,
-  ...CREATE_COMMANDS,
-  ...ACCESS_GENERATORS,
-  ...RUN_COMMANDS,
-  ...EDIT_COMMANDS,
-  DELETE_COMMAND,
-  ...DESCRIBE_COMMANDS,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */

@@ -2,9 +2,12 @@ import type { Body } from '../../../kernel/types';
 import type { ApiWatch } from '../../../kube/api';
 import { type Answer, call, forget, hangUp, isWatch } from '../../../kube/client/apiClient';
 import { note, type Turn, wake } from '../../../kube/daemon';
+import type { Status } from '../../../kube/types';
+import type { KubeSpec } from '../../spec';
 import type { Heard, Job, KubectlBody, KubectlState, Running, Said } from '../types';
 import type { Machine } from './kubectlLine';
 import { changes, type Program } from './program';
+import { remarked } from './remarks';
 import { runLine } from './shell';
 
 /** Lines of the console as processes: each is played on when it hears something, and prints as it goes. */
@@ -64,11 +67,17 @@ export function hearAnswer(
   }
   const hasChanged = method !== 'GET' && error === '' && !/dryRun=|reviews(\?|$)/.test(path);
   const job = isWatch(request) ? { ...command.job, isOpen: error === '' } : command.job;
-  proceed(
-    turn,
-    { ...command, job, ...(hasChanged && { hasChanged }) },
-    { code, body, error, warnings },
-  );
+  const answer = { type: 'ApiResponse', id: request.id, code, body, warnings } as const;
+  // The commands for containers have their own words for what is missing.
+  const isPlain = body === null || (code === 404 && /\/pods\/[^/]+\//.test(path));
+  const said = isPlain ? answer : remarked(request, answer, turn.state.spec as KubeSpec);
+  const heard = {
+    code: said.code,
+    body: said.body,
+    error: said.body === body ? error : ((said.body as Status).message ?? error),
+    warnings: said.warnings ?? [],
+  };
+  proceed(turn, { ...command, job, ...(hasChanged && { hasChanged }) }, heard);
 }
 
 export function hearWatch(

@@ -163,6 +163,9 @@ export async function withConsole(cast: Cast): Promise<Conversation> {
   return new Typing(live, pace, cast);
 }
 
+/** What Orrery says in its own name no real cluster has said. */
+const REMARKS = /^Warning: Orrery: .*\n/gm;
+
 class Typing extends Conversation {
   async close(): Promise<void> {}
 
@@ -198,7 +201,7 @@ class Typing extends Conversation {
       said.flatMap((one) => (one.isError === isError ? one.text : [])).join('');
     return {
       stdout: text(false),
-      stderr: text(true),
+      stderr: text(true).replace(REMARKS, ''),
       exit: exit === null ? null : code,
       meanwhile,
     };

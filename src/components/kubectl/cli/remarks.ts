@@ -1,13 +1,13 @@
-import { infoOf } from '../../components/apiserver/sim/requestInfo';
-import type { RequestInfo } from '../../components/apiserver/types';
-import type { KubeSpec } from '../../components/spec';
-import { unmodelledOf } from '../../components/unmodelled';
-import type { ApiRequest, ApiResponse } from '../../kube/api';
-import type { KubeObject, Status } from '../../kube/types';
+import type { ApiRequest, ApiResponse } from '../../../kube/api';
+import type { KubeObject, Status } from '../../../kube/types';
+import { infoOf } from '../../apiserver/sim/requestInfo';
+import type { RequestInfo } from '../../apiserver/types';
+import type { KubeSpec } from '../../spec';
+import { unmodelledOf } from '../../unmodelled';
 
 /**
- * What Orrery says in its own name to a real client, where the model's answer would pass for a real cluster's. It is
- * added on the way out: the run knows nothing of it.
+ * What Orrery says in its own name to kubectl, be it the real one or the console's, where the model's answer would pass for a real cluster's. It is
+ * added on the way out: the cluster knows nothing of it.
  */
 export function remarked(
   request: Pick<ApiRequest, 'method' | 'path'>,
