@@ -41,6 +41,11 @@ const CEL = { name: 'library-cel', test: /node_modules\/@marcbachmann\/cel-js\//
 const VISITS = [
   CEL,
   { name: 'library-yaml', test: /node_modules\/yaml\//, priority: 6 },
+  {
+    name: 'library-codemirror',
+    test: /node_modules\/(?:@codemirror|@lezer|@marijn|style-mod|w3c-keyname|crelt)\//,
+    priority: 6,
+  },
   { name: 'first', test: /app\/first\.ts$/, priority: 5 },
   // With what home shares with the other pages, so that it fetches nothing of them.
   {
@@ -52,7 +57,7 @@ const VISITS = [
   // their reasons come with the first click.
   {
     name: 'shared',
-    test: /src\/ui\/(?![wW]hy|card|asking|axis)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|components\/(?:explanation|kubelet\/types)\.ts$/,
+    test: /src\/ui\/(?![wW]hy|card|asking|axis|[cC]odeEditor)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|components\/(?:explanation|kubelet\/types)\.ts$/,
     priority: 3,
   },
   // Figures read quantities too, and would fetch all verbs for it.

@@ -45,5 +45,8 @@ export function hearArrivals(page: Window, tell: (incoming: Incoming) => void): 
 }
 
 function isField(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null;
+  return (
+    target instanceof Element &&
+    target.closest('input, textarea, [contenteditable], [data-code]') !== null
+  );
 }

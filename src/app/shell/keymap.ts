@@ -263,7 +263,7 @@ export function isKeptBy(target: FocusedElement | null, press: KeyPress): boolea
   // The browser closes a dialog with Escape; nothing else may take it. One that has just closed keeps the focus until
   // the next frame, but no key.
   if (target.closest('dialog') !== null) return target.closest('dialog:not([open])') === null;
-  if (target.closest('input, textarea, select, [contenteditable="true"]') !== null) {
+  if (target.closest('input, textarea, select, [contenteditable="true"], [data-code]') !== null) {
     // A box or a slider prints nothing, so letters are free there; its own keys are not.
     if (target.closest('[type="checkbox"], [type="range"], [type="radio"]') !== null)
       return press.key === ' ' || press.key.startsWith('Arrow');
