@@ -40,6 +40,7 @@ const Announcer = part(() => import('./shell/Announcer'));
 const Keys = part(() => import('./shell/Keys'), { Frame });
 const Palette = part(() => import('./shell/Palette'), { Frame });
 const Open = part(() => import('./sharing/OpenDialog'), { Frame });
+const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });
 
 export function App({ orrery }: { orrery: Orrery }) {
@@ -140,7 +141,7 @@ function Frame({ children }: { readonly children: ReactNode }) {
 /** What opens over the page; at most one at a time is asked for. */
 function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const hasRun = useOrreryState(({ run }) => run !== null);
-  const { keysOpen, paletteOpen, shareOpen, incoming, isBlack } = useOrreryState(
+  const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack } = useOrreryState(
     ({ view }) => view,
   );
   return (
@@ -148,6 +149,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {keysOpen && <Keys />}
       {paletteOpen && <Palette onCommand={onCommand} />}
       {incoming !== null && <Open incoming={incoming} />}
+      {manifests !== null && hasRun && <Manifests wish={manifests} />}
       {shareOpen && hasRun && <Share />}
       {isBlack && <Black />}
     </>

@@ -438,8 +438,12 @@ export interface Past {
   worldAt(step: number): ClusterWorld;
   /** Runs the event behind `step` again, for whoever listens to how it happens. */
   rerun(step: number): void;
-  /** Plays on from a world that never was; the run stays as it is. */
-  suppose(world: ClusterWorld, limit: Limit): ClusterWorld;
+  /** Plays on from a world that never was, or with a deed that was never done; the run stays as it is. */
+  suppose(
+    world: ClusterWorld,
+    limit: Limit,
+    deed?: { readonly at: Micros; readonly action: Deed },
+  ): ClusterWorld;
   /** An event in the words of the timeline. */
   view(event: SimEvent): EventView;
 }

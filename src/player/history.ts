@@ -208,8 +208,8 @@ export class History {
   }
 
   /** Plays on from a world that never was; the run stays as it is. */
-  suppose(world: ClusterWorld, limit: Limit): ClusterWorld {
-    return runUntil(this.system, world, limit);
+  suppose(world: ClusterWorld, limit: Limit, deed?: UserAction): ClusterWorld {
+    return runUntil(deed ? alsoDoing(this.system, deed) : this.system, world, limit);
   }
 
   /** What its components have not taken of the document, so far. */

@@ -29,6 +29,8 @@ export interface View {
   readonly shareOpen: boolean;
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
+  /** The dialog for manifests is open, and what for. */
+  readonly manifests: ManifestsWish | null;
   /** A dump or a scheduler's message on its way to the tool that explains it. */
   readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
@@ -65,6 +67,7 @@ export const nothingOpen = {
   paletteOpen: false,
   shareOpen: false,
   incoming: null,
+  manifests: null,
 } as const;
 
 /** Somebody's document or link. */
@@ -72,7 +75,15 @@ export interface Incoming {
   /** The file's; '' = it was pasted or is yet to come. */
   readonly name: string;
   readonly text: string;
+  /** All files and folders that came together; name and text are those of the first. */
+  readonly files?: readonly (File | FileSystemEntry)[];
 }
+
+export type ManifestsWish =
+  | { readonly kind: 'apply'; readonly arrived?: Incoming }
+  | { readonly kind: 'edit'; readonly line: string }
+  /** Without an object's `id` it is the cluster. */
+  | { readonly kind: 'export'; readonly id?: string };
 
 export const defaultView: View = {
   lang: 'en',
@@ -91,6 +102,7 @@ export const defaultView: View = {
   paletteOpen: false,
   shareOpen: false,
   incoming: null,
+  manifests: null,
   handed: null,
   source: '',
   whyOpen: false,

@@ -11,7 +11,6 @@ import { majorityOf, membersOf, nextName, votersOf } from '../../store/selectors
 import { sharePlace, stagedPanels } from '../../store/shownPanels';
 import type { State } from '../../store/store';
 import { changeView, select } from '../../store/store';
-import { part } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useToolbar } from '../../ui/useToolbar';
@@ -21,10 +20,7 @@ import { texts } from './texts';
 import { useMember, useSubject, useTarget } from './useTarget';
 import { AtMember, Field, KEY_MAX, keyProblem, Send, WriteForm } from './WriteForm';
 
-type Sheet = 'member' | 'apply' | 'read' | 'members' | 'rules';
-
-// Only a Kubernetes cluster takes manifests.
-const ApplyForm = part(() => import('./ApplyForm'));
+type Sheet = 'member' | 'read' | 'members' | 'rules';
 
 /** Everything that a viewer can do to the cluster, in one quiet row that belongs to the Raft panel. */
 export default function ActingBar() {
@@ -62,7 +58,7 @@ export default function ActingBar() {
     if (isByHand.current) leave();
     else ref.current?.querySelector<HTMLElement>('details[open] > summary')?.focus();
   };
-  const [apply, read, members] = [sheet('apply'), sheet('read'), sheet('members')];
+  const [read, members] = [sheet('read'), sheet('members')];
   return (
     <div
       className="acting"
@@ -77,11 +73,18 @@ export default function ActingBar() {
       <div ref={ref} className="acting-tools" role="toolbar" aria-label={words.bar} {...handlers}>
         <EntityTools {...sheet('member')} />
         <span className="acting-gap" />
-        {hasNodes && (
-          <Menu label={words.apply} title={words.applyTitle} {...apply}>
-            <ApplyForm onDone={done(apply.onOpen)} />
-          </Menu>
-        )}
+        {hasNodes &&
+          (['apply', 'export'] as const).map((kind) => (
+            <button
+              key={kind}
+              type="button"
+              aria-haspopup="dialog"
+              title={words[`${kind}Title`]}
+              onClick={() => changeView(store, { manifests: { kind } })}
+            >
+              {words[kind]}
+            </button>
+          ))}
         {hasEtcd && (
           <>
             <Menu

@@ -10,9 +10,8 @@ interface ActingTexts {
   readonly goBack: string;
   readonly apply: string;
   readonly applyTitle: string;
-  readonly manifests: string;
-  /** What is wrong with them, and where. */
-  readonly wrongAt: (line: number, message: string, remedy: string) => string;
+  readonly export: string;
+  readonly exportTitle: string;
   readonly write: string;
   readonly read: string;
   readonly members: string;
@@ -55,8 +54,8 @@ const en: ActingTexts = {
   goBack: 'Go back 1 s',
   apply: 'Apply',
   applyTitle: 'Apply a manifest with kubectl',
-  manifests: 'Manifest',
-  wrongAt: (line, message, remedy) => `Line ${line}: ${message}. ${remedy}.`,
+  export: 'YAML',
+  exportTitle: 'Export the cluster as YAML',
   write: 'Write',
   read: 'Read',
   members: 'Members',
@@ -113,8 +112,8 @@ const ko: ActingTexts = {
   goBack: '1초 뒤로',
   apply: '적용',
   applyTitle: 'kubectl로 매니페스트 적용하기',
-  manifests: '매니페스트',
-  wrongAt: (line, message, remedy) => `${line}행: ${message}. ${remedy}.`,
+  export: 'YAML',
+  exportTitle: '클러스터를 YAML로 내보내기',
   write: '쓰기',
   read: '읽기',
   members: '멤버',

@@ -14,10 +14,8 @@ import { Modal } from '../shell/Modal';
 export default function OpenDialog({ incoming }: { readonly incoming: Incoming }) {
   const { store } = useOrrery();
   const words = texts[useOrreryState(({ view }) => view.lang)];
-  const isOthers = isForPending(incoming.text);
-  useEffect(() => {
-    if (isOthers) handOver(store, incoming);
-  }, [isOthers, store, incoming]);
+  const isOthers = heirOf(store, incoming) !== null;
+  useEffect(() => heirOf(store, incoming)?.(store, incoming), [store, incoming]);
   if (isOthers) return null;
   return (
     <Modal
@@ -41,16 +39,32 @@ export default function OpenDialog({ incoming }: { readonly incoming: Incoming }
   );
 }
 
+/** Who takes what is no scenario. On a run with Kubernetes that is its API server, but for a dump of real nodes. */
+function heirOf(store: Store, { name, text, files = [] }: Incoming) {
+  const { run, place, view } = store.getState();
+  const isOnKube =
+    run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page);
+  const isManifest =
+    files.length > 1 || (name !== '' && text === '') || /\b(apiVersion|kind)"?\s*:/.test(text);
+  const isDump =
+    isForPending(text) && /allocatable|nodes are available/.test(text) && view.manifests === null;
+  if (isOnKube && isManifest && !isDump && !SCENARIO.test(text)) return toEditor;
+  return isForPending(text) ? handOver : null;
+}
+
+function toEditor(store: Store, arrived: Incoming): void {
+  changeView(store, { incoming: null, manifests: { kind: 'apply', arrived } });
+}
+
+const SCENARIO = /orrery\/v|kind"?: *"?Scenario/;
+
 /** A cluster's nodes or a scheduler's message, without a scenario around them, have a page of their own. */
 function isForPending(text: string): boolean {
-  return (
-    !/orrery\/v|kind"?: *"?Scenario/.test(text) &&
-    /\bkind"?: *"?Node(List)?\b|\d nodes are available/.test(text)
-  );
+  return !SCENARIO.test(text) && /\bkind"?: *"?Node(List)?\b|\d nodes are available/.test(text);
 }
 
 function handOver(store: Store, handed: Incoming): void {
-  changeView(store, { incoming: null, handed });
+  changeView(store, { incoming: null, manifests: null, handed });
   window.location.hash = PENDING.link;
 }
 
@@ -64,7 +78,8 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
   const field = useRef<HTMLTextAreaElement>(null);
 
   async function open(given: Incoming): Promise<void> {
-    if (isForPending(given.text)) return handOver(store, given);
+    const heir = heirOf(store, given);
+    if (heir !== null) return heir(store, given);
     setIncoming(given);
     const read = await readText(given.text);
     if ('problems' in read) {
@@ -72,7 +87,7 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
       return;
     }
     onOpened();
-    changeView(store, { source: given.text });
+    changeView(store, { source: given.text, manifests: null });
     window.location.hash = read.fragment;
   }
 

@@ -11,8 +11,12 @@ export function hearArrivals(page: Window, tell: (incoming: Incoming) => void): 
     const name = file?.name ?? '';
     // What was dragged is gone after the first wait.
     const text = data?.getData('text/plain') ?? '';
-    const read = file === undefined ? text : await file.text();
-    if (read !== '') tell({ name, text: read });
+    const files = [...(data?.items ?? [])].flatMap(
+      (one) => one.webkitGetAsEntry() ?? one.getAsFile() ?? [],
+    );
+    // A folder has no text.
+    const read = file === undefined ? text : await file.text().catch(() => '');
+    if (read !== '' || files.length > 0) tell({ name, text: read, files });
   }
   function onDragOver(event: DragEvent): void {
     // Else the browser would leave the page for the file.

@@ -4,6 +4,7 @@ import { KINDS } from '../apiserver/kinds';
 import { storedObjects } from '../apiserver/objects';
 import type { Answers, Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
+import type { ExportAsk, RehearsalAsk } from './cli/rehearsal';
 import { isCalled } from './sim/errands';
 import type { KubectlState, Running } from './types';
 
@@ -38,9 +39,17 @@ export interface Copy {
   } | null;
 }
 
+/** No lesson asks for it. */
+const forEditor = () => import('./cli/rehearsal');
+
 export const answers = {
   kinds: ['kubectl'],
-  questions: {},
+  questions: {
+    rehearsal: async (moment: Moment, ask: RehearsalAsk) =>
+      (await forEditor()).rehearse(moment, ask),
+    exported: async (moment: Moment, ask: ExportAsk) => (await forEditor()).exported(moment, ask),
+    fieldTable: async (moment: Moment, _: object) => (await forEditor()).fieldTable(moment),
+  },
   scenery(moment, { figure }) {
     const view = figure === 'copies' ? copiesAt(moment) : null;
     return view === null ? [] : [['copies', view] as const];

@@ -7,7 +7,8 @@ import type {
   Pod,
   PodDisruptionBudget,
 } from '../../../kube/types';
-import { select } from '../../../store/store';
+import { openEditorFor } from '../../../store/editing';
+import { changeView, select } from '../../../store/store';
 import { useIsStill, useObject } from '../../../ui/asking';
 import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
 import { useSay } from '../../../ui/i18n';
@@ -64,6 +65,7 @@ export default function ObjectCard({ id }: { id: string }) {
         name={id.replace(/^custom\/[^/]+\//, '').replace(/^\w+/, (kind) => SHORT[kind] ?? kind)}
         sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
       />
+      {object !== null && <AsText id={id} object={object} words={words} />}
       {WORKLOAD.test(id) && <WhyShort id={id} />}
       {hasDisk(object) && <WhyDisk id={id} />}
       {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
@@ -101,6 +103,28 @@ export default function ObjectCard({ id }: { id: string }) {
       )}
       <Recent entity={id} />
     </article>
+  );
+}
+
+/** The ways to the object's own text. */
+function AsText({ id, object, words }: { id: string; object: KubeObject; words: ObjectTexts }) {
+  const { store } = useOrrery();
+  const { name, namespace = 'default' } = object.metadata;
+  const [first, group, resource] = id.split('/');
+  const line = `kubectl edit ${first === 'custom' ? `${resource}.${group}` : first}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
+  return (
+    <p className="buttons">
+      <button type="button" className="btn" title={line} onClick={() => openEditorFor(store, line)}>
+        {words.edit}
+      </button>
+      <button
+        type="button"
+        className="btn"
+        onClick={() => changeView(store, { manifests: { kind: 'export', id } })}
+      >
+        YAML
+      </button>
+    </p>
   );
 }
 

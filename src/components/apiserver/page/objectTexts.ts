@@ -2,6 +2,7 @@
 export const texts = {
   en: {
     looking: 'Reading the object',
+    edit: 'Edit',
     absent: 'Not there at this moment.',
     whyGone: 'Why is it gone?',
     whyEnds: 'Why does it end?',
@@ -38,6 +39,7 @@ export const texts = {
   },
   ko: {
     looking: '오브젝트를 읽고 있어요',
+    edit: '편집',
     absent: '이 순간에는 없어요.',
     whyGone: '왜 사라졌을까요?',
     whyEnds: '왜 끝날까요?',

@@ -1,0 +1,203 @@
+import { useEffect, useState } from 'react';
+import type { Fate, RehearsalAsk, Rehearsed } from '../../components/kubectl/cli/rehearsal';
+import type { Player } from '../../player/types';
+import { useMoment } from '../../ui/asking';
+import { useOrrery } from '../../ui/orrery';
+import { type Finding, findingsOf, type Piece, type Text } from './documents';
+import type { ReadingNews } from './manifestThread';
+
+/** From texts to what the cluster on screen would say to them: read in a thread, rehearsed by the player. */
+
+/** It comes with this code: by the time of the first file there may be no network. */
+let waiting: Worker | null = start();
+
+function start(): Worker {
+  const worker = new Worker(new URL('./manifestThread.ts', import.meta.url), {
+    type: 'module',
+    name: 'orrery-manifests',
+  });
+  worker.onerror = () => {
+    waiting = null;
+  };
+  return worker;
+}
+
+function read(
+  texts: readonly Text[],
+  signal: AbortSignal,
+  tell: (done: number) => void,
+): Promise<readonly Piece[]> {
+  const worker = waiting ?? start();
+  waiting = null;
+  return new Promise((resolve, reject) => {
+    function end(why: string): void {
+      worker.terminate();
+      reject(new Error(why));
+    }
+    const cancel = () => end('');
+    signal.addEventListener('abort', cancel);
+    worker.onerror = (event) => {
+      event.preventDefault();
+      end(event.message ?? '');
+    };
+    worker.onmessage = ({ data }: MessageEvent<ReadingNews>) => {
+      if (typeof data === 'number') return tell(data);
+      signal.removeEventListener('abort', cancel);
+      waiting = worker;
+      resolve(data);
+    };
+    worker.postMessage(texts.map(({ name, text }) => ({ name, text })));
+  });
+}
+
+let tickets = 0;
+
+/** A slice at a time, so that the run's thread stays free, and stops when nobody asks on. */
+export async function rehearsed(
+  query: Player['query'],
+  deed: NonNullable<RehearsalAsk['deed']>,
+  signal: AbortSignal,
+  tell: (done: number) => void = () => {},
+): Promise<Exclude<Rehearsed, { state: 'going' }>> {
+  tickets += 1;
+  const ticket = tickets;
+  let news = await query('rehearsal', { ticket, deed });
+  while (news.state === 'going') {
+    signal.throwIfAborted();
+    tell(news.done);
+    news = await query('rehearsal', { ticket });
+  }
+  signal.throwIfAborted();
+  return news;
+}
+
+export interface Verdict {
+  readonly texts: readonly Text[];
+  readonly pieces: readonly Piece[];
+  readonly findings: readonly Finding[];
+  /** Those that nobody has objected to, with what kubectl would say. */
+  readonly good: ReadonlyMap<Piece, Fate | undefined>;
+  readonly took: number;
+  /** Why the cluster has not judged them ('' = silence); null = it has. */
+  readonly unanswered: string | null;
+}
+
+export interface Progress {
+  readonly stage: 'reading' | 'asking';
+  readonly done: number;
+  /** 0 = not known. */
+  readonly of: number;
+}
+
+/** Milliseconds without a key after which a text is judged. */
+const QUIET = 300;
+
+/** `line` is the `kubectl edit` that gets the one text; without it the texts are applied. A verdict stands until the next. */
+export function useVerdict(texts: readonly Text[], line: string | undefined, isWanted: boolean) {
+  const { session } = useOrrery();
+  const moment = useMoment();
+  const [verdict, setVerdict] = useState<Verdict | null>(null);
+  const [progress, setProgress] = useState<Progress | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another answer
+  useEffect(() => {
+    if (!isWanted) return;
+    const stop = new AbortController();
+    const { signal } = stop;
+    setProgress({ stage: 'reading', done: 0, of: 0 });
+    async function judge(): Promise<Verdict> {
+      const pieces = await read(texts, signal, (done) =>
+        setProgress({ stage: 'reading', done, of: 0 }),
+      );
+      const readable = pieces.filter(({ manifest }) => manifest !== null);
+      const tell = (done: number) => setProgress({ stage: 'asking', done, of: readable.length });
+      const deed =
+        line === undefined
+          ? ({ do: 'apply', objects: readable.flatMap(({ manifest }) => manifest ?? []) } as const)
+          : ({ do: 'kubectl', command: line, stdin: texts[0]?.text ?? '' } as const);
+      const isAsked =
+        readable.length > 0 && (line === undefined || readable.length === pieces.length);
+      const news = isAsked ? await rehearsed(session.query, deed, signal, tell) : null;
+      const fates = new Map(
+        readable.map((piece, i) => [piece, news?.state === 'over' ? news.fates[i] : undefined]),
+      );
+      const findings = pieces.flatMap((piece) => findingsOf(piece, fates.get(piece)));
+      // An edit is saved whole or not at all.
+      const isSpoilt = line !== undefined && findings.some(({ isWarning }) => !isWarning);
+      return {
+        texts,
+        pieces,
+        findings,
+        good: new Map([...fates].filter(([, fate]) => !isSpoilt && !fate?.errors.length)),
+        took: news?.state === 'over' ? news.took : 0,
+        unanswered: news?.state === 'unanswered' ? news.why : null,
+      };
+    }
+    const timer = setTimeout(async () => {
+      const found = await judge().catch(
+        (error: Error): Verdict => ({
+          texts,
+          pieces: [],
+          findings: [],
+          good: new Map(),
+          took: 0,
+          unanswered: error.message,
+        }),
+      );
+      if (signal.aborted) return;
+      setVerdict(found);
+      setProgress(null);
+    }, QUIET);
+    return () => {
+      clearTimeout(timer);
+      stop.abort();
+      setProgress(null);
+    };
+  }, [session, texts, line, isWanted, moment]);
+  return { verdict, progress };
+}
+
+/** What one deed takes. */
+export const MOST = 4_000_000;
+
+/** The manifests among files and folders, in the order of their paths; `passed` = files that are none, or too much. */
+export async function textsOf(
+  given: readonly (File | FileSystemEntry)[],
+  signal: AbortSignal,
+  tell: (done: number) => void,
+) {
+  const [texts, passed]: [Text[], string[]] = [[], []];
+  let size = 0;
+  async function take(one: File | FileSystemEntry, isNamed: boolean): Promise<void> {
+    signal.throwIfAborted();
+    const path =
+      one instanceof File ? one.webkitRelativePath || one.name : one.fullPath.replace(/^\//, '');
+    if (/(^|\/)(\.git|node_modules)(\/|$)/.test(path)) return;
+    if (!(one instanceof File) && one.isDirectory) {
+      const reader = (one as FileSystemDirectoryEntry).createReader();
+      const more = () =>
+        new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      for (let some = await more(); some.length > 0; some = await more())
+        for (const entry of some) await take(entry, false);
+      return;
+    }
+    const file =
+      one instanceof File
+        ? one
+        : await new Promise<File>((resolve, reject) =>
+            (one as FileSystemFileEntry).file(resolve, reject),
+          );
+    // As kubectl: in a folder by its ending, by name whatever it is called.
+    const isManifest = (isNamed && !path.includes('/')) || /\.(ya?ml|json)$/.test(path);
+    if (!isManifest || size + file.size > MOST) return void passed.push(path);
+    size += file.size;
+    // It will stand in a command line.
+    const name = path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
+    tell(texts.push({ name, text: (await file.text()).replace(/\r\n?/g, '\n') }));
+  }
+  for (const one of given)
+    await take(one, true).catch(() => {
+      signal.throwIfAborted();
+      passed.push(one.name);
+    });
+  return { texts: texts.sort((a, b) => (a.name < b.name ? -1 : 1)), passed };
+}
