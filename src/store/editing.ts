@@ -6,7 +6,7 @@ import { changeView, type Store } from './store';
  */
 export function openEditorFor(store: Store, line: string): boolean {
   const isEdit = /^\s*(kubectl|k)\s+((-n|--namespace)\s+\S+\s+|-\S+\s+)*edit\s+\S/.test(line);
-  if (!isEdit || /\s(-h|--help)\b|[|;&<>]/.test(line)) return false;
+  if (!isEdit || /\s(-[hfo]|--(help|filename|output|subresource))|[|;&<>]/.test(line)) return false;
   changeView(store, { manifests: { kind: 'edit', line: line.trim() } });
   return true;
 }

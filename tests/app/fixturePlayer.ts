@@ -133,6 +133,9 @@ export class FixturePlayer implements Player {
   query<Q extends QueryName>(name: Q): Promise<Queries[Q]['answer']> {
     const answers: { [Name in QueryName]: Queries[Name]['answer'] } = {
       actor: null,
+      rehearsal: { state: 'unanswered', why: '' },
+      exported: { text: '', count: 0, leftOut: 0, kinds: [], namespaces: [] },
+      fieldTable: { types: {}, kinds: [] },
       missed: [],
       timeline: tenEvents,
       lesson: lessonAnswer,

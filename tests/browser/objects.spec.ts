@@ -72,24 +72,69 @@ test('a node that is isolated has a cross on its line, which leads to the link',
   await expect(page.locator(`${inspector} h2`)).toHaveText(/node-a ↔|↔ node-a/);
 });
 
-test('a manifest that is written by hand is applied; what is no YAML says so in its line', async ({
+test('a manifest is typed with completion, judged at its line, kept when closed, and applied', async ({
   page,
 }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
-  await page.locator('summary', { hasText: 'Apply' }).click();
-  const form = page.locator('[data-form="apply"]');
-  const text = form.getByRole('textbox');
-  const manifest = await text.inputValue();
-  await text.fill(manifest.replace('kind: Deployment', 'kind:Deployment'));
-  await form.getByRole('button').click();
-  await expect(form.getByRole('alert')).toContainText('Line 2: ');
-  await text.fill(manifest);
-  await form.getByRole('button').click();
-  await expect(page.locator('.last-line')).toContainText('kubectl apply -f -');
-  await ready(page);
-  await page.keyboard.press('End');
-  await page.keyboard.press('ArrowLeft');
+  const apply = page.getByRole('toolbar').getByRole('button', { name: 'Apply' });
+  await apply.click();
+  const dialog = page.locator('dialog.manifests');
+  await expect(dialog.getByRole('textbox')).toBeFocused();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.type('  minReadyS');
+  await dialog.getByRole('option', { name: 'minReadySeconds' }).click();
+  await page.keyboard.type('-1');
+  await expect(dialog.locator('[data-finding="error"]')).toHaveText(
+    'Line 16 Deployment shopspec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0',
+  );
+  // Its styles have passed the page's policy.
+  await expect(dialog.locator('.cm-lintRange-error').first()).toHaveCSS(
+    'text-decoration-style',
+    'wavy',
+  );
+  await expectAccessible(page);
+  await page.keyboard.press('Tab');
+  await expect(dialog.getByRole('button', { name: 'Line 16' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await apply.click();
+  await expect(dialog.getByRole('textbox')).toContainText('minReadySeconds: -1');
+  await dialog.getByRole('button', { name: 'Undo' }).click();
+  await page.keyboard.press('Control+Enter');
   await expect(page.locator('.last-line')).toContainText('deployment.apps/shop created');
+});
+
+test('of dropped files the good objects are applied; one is edited from its card, and exported', async ({
+  page,
+}) => {
+  await open(page, '#/s/replicas-heal?t=12s&mode=explore');
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ';
+    for (const name of ['Bad', 'good'])
+      dataTransfer.items.add(new File([map + name], `${name}.yaml`));
+    document.body.dispatchEvent(
+      new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+    );
+  });
+  const dialog = page.locator('dialog.manifests');
+  await expect(dialog.locator('[data-finding="error"]')).toContainText('Bad.yaml:4');
+  await dialog.getByRole('button', { name: 'Apply the good one' }).click();
+  await expect(page.locator('.last-line')).toContainText('configmap/good created');
+
+  await page.locator('.object-list .row').first().click();
+  await page.locator(inspector).getByRole('button', { name: 'Edit' }).click();
+  await dialog
+    .locator('.cm-line', { hasText: /^ {2}replicas: 3$/ })
+    .first()
+    .click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('5');
+  await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.locator('.last-line')).toContainText('deployment.apps/web edited');
+  await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
+  await expect(dialog.getByRole('textbox')).toHaveValue(/^ {2}replicas: 5$/m);
 });
 
 test('an API server is restarted from its card with a bad flag, and says why it stays down', async ({

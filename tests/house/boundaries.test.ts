@@ -23,7 +23,11 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
   ['scenario', /^src\/scenario\//, /^(valibot|yaml)$/],
   ['player', /^src\/player\//, /^$/],
   ['store', /^src\/store\//, /^zustand\/vanilla$/],
-  ['ui', /^src\/ui\//, /^(react|zustand|d3-.*|elkjs\/.*|pretendard\/.*|@fontsource-variable\/.*)$/],
+  [
+    'ui',
+    /^src\/ui\//,
+    /^(react|zustand|d3-.*|@codemirror\/.*|@lezer\/highlight|elkjs\/.*|pretendard\/.*|@fontsource-variable\/.*)$/,
+  ],
   ['page', /^src\/components\/[^/]+\/page\//, /^(react|@tanstack\/react-virtual|yaml|d3-.*)$/],
   ['app', /^src\/app\//, /./],
   [

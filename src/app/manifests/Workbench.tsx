@@ -164,7 +164,8 @@ export function EditBench({ line, onDone }: { line: string; onDone: () => void }
   // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another object
   useEffect(() => {
     const stop = new AbortController();
-    const command = `${line.replace(/\sedit\s/, ' get ')} -o yaml`;
+    const named = line.replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
+    const command = `${named.replace(/\sedit\s/, ' get ')} -o yaml`;
     rehearsed(session.query, { do: 'kubectl', command }, stop.signal).then(
       (news) => {
         const { said: text = '', errors = [] } = news.state === 'over' ? (news.fates[0] ?? {}) : {};
@@ -386,6 +387,7 @@ function summaryOf(
 ): string {
   if (unanswered !== null) return words.unanswered;
   if (pieces.length === 0) return words.empty;
+  if ([...good.values()][0]?.said.startsWith('Edit cancelled')) return words.unchanged;
   if (good.size === pieces.length) return words.accepted(good.size);
   return isEdit ? words.refused : words.partly(good.size, pieces.length - good.size);
 }

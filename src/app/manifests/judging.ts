@@ -112,7 +112,10 @@ export function useVerdict(texts: readonly Text[], line: string | undefined, isW
       const tell = (done: number) => setProgress({ stage: 'asking', done, of: readable.length });
       const deed =
         line === undefined
-          ? ({ do: 'apply', objects: readable.flatMap(({ manifest }) => manifest ?? []) } as const)
+          ? ({
+              do: 'apply',
+              objects: readable.flatMap(({ manifest }) => (manifest ? [manifest] : [])),
+            } as const)
           : ({ do: 'kubectl', command: line, stdin: texts[0]?.text ?? '' } as const);
       const isAsked =
         readable.length > 0 && (line === undefined || readable.length === pieces.length);

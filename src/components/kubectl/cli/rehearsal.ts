@@ -139,7 +139,9 @@ function fateOfLine({ said = [], failed }: Running): Fate {
   const lines = text(true)
     .split('\n')
     .filter((line) => line.trim() !== '');
-  const rest = lines.filter((line) => !isWarning(line));
+  // Where causes are listed, the line above them says nothing more.
+  const causes = lines.filter((line) => line.startsWith('* ')).map((line) => line.slice(2));
+  const rest = causes.length > 0 ? causes : lines.filter((line) => !isWarning(line));
   return {
     said: text(false) || (failed ? '' : rest.join(' ')),
     errors: failed ? rest : [],
