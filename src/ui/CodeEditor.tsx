@@ -99,14 +99,14 @@ export default function CodeEditor(props: Props) {
         : EditorState.create({ doc, extensions });
     const view = new EditorView({ state, root, parent: root });
     editor.current = view;
-    // A dialog around it opens after this, and gives the focus away.
-    const frame = requestAnimationFrame(() => latest.current.takesFocus && view.focus());
     return () => {
-      cancelAnimationFrame(frame);
       if (memory) remembered.set(memory, view.state.toJSON(KEPT));
       view.destroy();
     };
   }, [memory]);
+
+  // A dialog around it opens after this effect, and gives the focus away.
+  useEffect(() => queueMicrotask(() => latest.current.takesFocus && editor.current?.focus()), []);
 
   useLayoutEffect(() => {
     const view = editor.current;
@@ -189,6 +189,7 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     highlightActiveLineGutter(),
     history(),
     yaml(),
+    EditorView.lineWrapping,
     syntaxHighlighting(INKS),
     LOOK,
     changing.of([]),

@@ -91,7 +91,7 @@ describe('manifests in and out', () => {
 
   test('a change shows its difference to the live object; an edit its error at its line', async () => {
     const { text } = await session.query('exported', {
-      id: 'deployment/default/web',
+      id: 'replicaset/default/web',
       isPortable: true,
     });
     const { fates } = await judged(text.replace('replicas: 3', 'replicas: 4'));
@@ -99,26 +99,20 @@ describe('manifests in and out', () => {
       '-  replicas: 3',
       '+  replicas: 4',
     ]);
-    const [got] = await fatesOf({ do: 'kubectl', command: 'kubectl get deploy/web -o yaml' });
+    const [got] = await fatesOf({ do: 'kubectl', command: 'kubectl get rs/web -o yaml' });
     const stdin = got?.said.replace('\n  replicas: 3', '\n  replicas: -3') ?? '';
-    const [fate] = await fatesOf({ do: 'kubectl', command: 'kubectl edit deploy/web', stdin });
+    const [fate] = await fatesOf({ do: 'kubectl', command: 'kubectl edit rs/web', stdin });
     const found = [...piecesOf({ name: '', text: stdin })].flatMap((one) => findingsOf(one, fate));
     expect(found.map(({ line }) => stdin.split('\n')[line - 1])).toEqual(['  replicas: -3']);
   });
 
   test('what an object owns goes with it', async () => {
     const { text } = await session.query('exported', {
-      id: 'deployment/default/web',
+      id: 'replicaset/default/web',
       withOwned: true,
       isPortable: false,
     });
-    expect(text.match(/(?<=^kind: )\w+/gm)).toEqual([
-      'Deployment',
-      'ReplicaSet',
-      'Pod',
-      'Pod',
-      'Pod',
-    ]);
+    expect(text.match(/(?<=^kind: )\w+/gm)).toEqual(['ReplicaSet', 'Pod', 'Pod', 'Pod']);
   });
 
   test('the good ones are one deed, and the cluster that comes of it can be applied to another', async () => {
@@ -144,8 +138,8 @@ describe('manifests in and out', () => {
     expect((await judged(text)).fates.map(({ said, errors }) => said || errors)).toEqual([
       'namespace/shop created',
       'configmap/a created',
-      'deployment.apps/web configured',
       'job.batch/j created',
+      'replicaset.apps/web configured',
       'service/s created',
     ]);
   });

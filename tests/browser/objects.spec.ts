@@ -76,7 +76,7 @@ test('a manifest is typed with completion, judged at its line, kept when closed,
   page,
 }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
-  const apply = page.getByRole('toolbar').getByRole('button', { name: 'Apply' });
+  const apply = page.getByRole('toolbar').getByRole('button', { name: 'Apply', exact: true });
   await apply.click();
   const dialog = page.locator('dialog.manifests');
   await expect(dialog.getByRole('textbox')).toBeFocused();
@@ -132,7 +132,7 @@ test('of dropped files the good objects are applied; one is edited from its card
   await page.keyboard.type('5');
   await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
   await page.keyboard.press('Control+Enter');
-  await expect(page.locator('.last-line')).toContainText('deployment.apps/web edited');
+  await expect(page.locator('.last-line')).toContainText('replicaset.apps/web edited');
   await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
   await expect(dialog.getByRole('textbox')).toHaveValue(/^ {2}replicas: 5$/m);
 });

@@ -78,6 +78,7 @@ export default function ActingBar() {
             <button
               key={kind}
               type="button"
+              data-tool
               aria-haspopup="dialog"
               title={words[`${kind}Title`]}
               onClick={() => changeView(store, { manifests: { kind } })}

@@ -230,6 +230,7 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
   const obstacle = useOrreryState(obstacleToActing);
+  const left = useOrreryState(({ instant }) => instant.end.at - instant.at);
   const table = useAnswer('fieldTable', {}, '');
   const editor = useRef<CodeHandle>(null);
   const [place, setPlace] = useState<{ file: string; line?: number }>({ file: '' });
@@ -354,6 +355,9 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
                 <b>{summaryOf(verdict, words, line !== undefined)}</b>
               </p>
             )
+          )}
+          {obstacle === 'none' && (verdict?.took ?? 0) > left && (
+            <p role="alert">{words.tooLate}</p>
           )}
           {note !== '' && <p className="look">{note}</p>}
           {verdict !== null && <Findings verdict={verdict} onGo={setPlace} />}

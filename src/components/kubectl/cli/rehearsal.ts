@@ -270,7 +270,7 @@ function namespaceOf({ kind, metadata }: KubeObject): string {
 }
 
 const OF_CLUSTER =
-  /^((Event|Node|CSINode|VolumeAttachment|IPAddress) .*|Lease kube-.*|Namespace \/(default|kube-(system|public|node-lease))|ServiceAccount .*\/default|ConfigMap .*\/kube-root-ca\.crt|(Service|Endpoints|EndpointSlice) default\/kubernetes|ServiceCIDR \/kubernetes|PriorityClass \/system-.*)$/;
+  /^((Event|Node|CSINode|VolumeAttachment|IPAddress) .*|Lease kube-.*|Namespace \/(default|kube-(system|public|node-lease))|ServiceAccount .*\/default|ConfigMap .*\/(kube-root-ca\.crt|kube-apiserver-legacy-.*|extension-apiserver-authentication)|(Service|Endpoints|EndpointSlice) default\/kubernetes|ServiceCIDR \/kubernetes|PriorityClass \/system-.*)$/;
 const MARKS = [
   'kubernetes.io/bootstrapping',
   'apf.kubernetes.io/autoupdate-spec',
