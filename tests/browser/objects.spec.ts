@@ -99,6 +99,9 @@ test('a manifest is typed with completion, judged at its line, kept when closed,
   await apply.click();
   await expect(dialog.getByRole('textbox')).toContainText('minReadySeconds: -1');
   await dialog.getByRole('button', { name: 'Undo' }).click();
+  await expect(dialog.getByRole('textbox')).not.toContainText('-1');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.press('Backspace');
   await page.keyboard.press('Control+Enter');
   await expect(page.locator('.last-line')).toContainText('deployment.apps/shop created');
 });
