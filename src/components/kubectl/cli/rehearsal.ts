@@ -1,4 +1,3 @@
-import { structuredPatch } from 'diff';
 import type { KubeObject } from '../../../kube/types';
 import { idOf } from '../../apiserver/apiChanges';
 import { KINDS, kindOfKey, VERSIONS } from '../../apiserver/kinds';
@@ -14,6 +13,7 @@ import { membersIn, newestStore } from '../../etcd/members';
 import { type Fault, isOfConnection } from '../sim/complaints';
 import type { KubectlState, Manifest, Running } from '../types';
 import { asYaml } from './resources';
+import { hunksOf } from './unifiedDiff';
 
 /** What the page's editor asks of a run: what a deed would come to, the fields of all kinds, objects as YAML. */
 
@@ -189,16 +189,8 @@ function byName(world: ClusterWorld): (manifest: Manifest) => KubeObject | undef
 
 function differenceOf(before: KubeObject | undefined, after: KubeObject | undefined): string[] {
   if (before === undefined || after === undefined) return [];
-  const { hunks } = structuredPatch(
-    '',
-    '',
-    asYaml(portable(before)),
-    asYaml(portable(after)),
-    '',
-    '',
-    { context: 2 },
-  );
-  return hunks.flatMap(({ lines }, i) => (i === 0 ? lines : [' …', ...lines]));
+  const lines = hunksOf(asYaml(portable(before)), asYaml(portable(after))).split('\n');
+  return lines.slice(1, -1).map((line) => (line.startsWith('@@') ? ' …' : line));
 }
 
 // ---- Objects as YAML ----
