@@ -19,6 +19,7 @@ import { type Limit, runUntil } from '../kernel/run';
 import { ModelError, nextDue } from '../kernel/step';
 import type { Micros, Occurrence, SimEvent } from '../kernel/types';
 import { alsoDoing, compile } from '../scenario/compile';
+import { endOf } from '../scenario/runEnd';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { Bounds, Excess } from './bounds';
 import { BOUNDS, bytesOf, excessOf, isExcessive, printExcess } from './bounds';
@@ -65,6 +66,7 @@ export class History {
   isComplete = false;
   /** Where a run stood that is followed, before it was told that it has gone on. */
   private reached: Micros = -1;
+  private readonly until: Micros;
 
   constructor(
     public input: RunInput,
@@ -76,6 +78,7 @@ export class History {
   ) {
     const { system, world } = compile(input, parts);
     this.system = { ...system, bounds };
+    this.until = endOf(input.scenario, input.actions);
     this.growing = past?.timeline ?? new GrowingTimeline();
     this.newest = past?.world ?? world;
     this.transitions = past?.transitions ?? oneOf(parts, (part) => part.transitions?.());
@@ -115,14 +118,14 @@ export class History {
   /** Model time at which the run ends. */
   get endAt(): number {
     if (this.failure !== null) return this.newest.at;
-    const { now, scenario } = this.input;
+    const { now } = this.input;
     // There is always something ahead of a run that goes on.
-    return now === undefined ? scenario.until : now + AHEAD;
+    return now === undefined ? this.until : now + AHEAD;
   }
 
   /** Nothing later than this can be known. */
   private get knownUntil(): number {
-    return this.input.now ?? this.input.scenario.until;
+    return this.input.now ?? this.until;
   }
 
   /** Up to here everything is known: of the newest instant there may be more to come. */

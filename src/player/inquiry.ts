@@ -33,8 +33,10 @@ type Own =
   | 'answer'
   | 'chain'
   | 'chart'
+  | 'completions'
   | 'departs'
   | 'diverge'
+  | 'ending'
   | 'explain'
   | 'fingerprint'
   | 'missed'
@@ -43,6 +45,7 @@ type Own =
   | 'scenery'
   | 'snapshot'
   | 'traceHash'
+  | 'transcript'
   | 'way';
 export type Inquiry = Own | keyof Questions;
 
@@ -104,6 +107,9 @@ const inquiries: {
     const actor = first(components, (one) => one.actor?.(place, entity));
     return actor === null ? null : chartOf(actor);
   },
+  completions: async ({ world }, ask) => (await import('./completion')).completionsOf(world, ask),
+  ending: async (place, ask) => (await import('./transcript')).endingOf(place, ask),
+  transcript: async (place, ask) => (await import('./transcript')).transcriptOf(place, ask),
   departs: ({ history }, { way }) => departure(history, way),
   diverge: ({ history, branch }, { actions }) => divergence(history, branch(actions)),
   explain(place, { selection }, components) {

@@ -223,7 +223,32 @@ type OfComponents = {
   };
 };
 
+export type Tool = 'kubectl' | 'etcdctl';
+
+/** A command in the console's transcript. */
+export interface Typed {
+  /** At which it began. */
+  readonly event: number;
+  readonly since: number;
+  /** A client's name, or `scenario` for a verb of kubectl; '' = it is a line of the console. */
+  readonly who: string;
+  /** That etcdctl talks to; '' = it is kubectl. */
+  readonly member: string;
+  readonly line: string;
+  readonly stdin: string;
+  readonly said: readonly { readonly text: string; readonly isError: boolean }[];
+  readonly isRunning: boolean;
+  readonly isInterrupted: boolean;
+  readonly hasChanged: boolean;
+}
+
 export interface Queries extends OfComponents {
+  /** The commands of a tool up to the cursor. */
+  transcript: { ask: { readonly tool: Tool }; answer: readonly Typed[] };
+  /** When the console's newest command at the cursor ends; null = not within so long after it began. */
+  ending: { ask: { readonly tool: Tool; readonly within: number }; answer: number | null };
+  /** What may stand for the last word of a line that is being typed. */
+  completions: { ask: { readonly tool: Tool; readonly before: string }; answer: readonly string[] };
   timeline: { ask: OfBranch; answer: TimelineView };
   /** Every object of a branch at a time; for looking at two branches side by side. */
   view: {

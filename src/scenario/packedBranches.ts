@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Action } from '../components/list';
 import { checkAction, knownIn } from './checkTimeline';
 import { type Finding, findingsOf } from './findings';
+import { endOf } from './runEnd';
 import { action as actionSchema } from './schema';
 import type { Scenario, UserAction } from './types';
 
@@ -124,7 +125,7 @@ function readOne(
     return wrong('this is no action', 'copy the link again');
   }
   const at = before + packed[0];
-  if (packed[0] < 0 || at > scenario.until)
+  if (packed[0] < 0 || (at > scenario.until && at > endOf(scenario, sofar)))
     return wrong(
       'the action lies outside of the run',
       'actions follow each other, up to the end of the run',

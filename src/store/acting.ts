@@ -7,6 +7,21 @@ import type { State } from './store';
  */
 export type Obstacle = 'none' | 'end' | 'broken';
 
+/** A laboratory has neither kubectl nor etcdctl. */
+export function hasConsole({ run }: State): boolean {
+  return run?.input.scenario.cluster.lab === null;
+}
+
+/** By itself where lines were typed, and in a Kubernetes cluster with nothing in it and nothing to come. */
+export function isConsoleOpen(state: State): boolean {
+  if (state.run === null || !hasConsole(state)) return false;
+  const { scenario, actions } = state.run.input;
+  const isBare = scenario.cluster.kube?.objects.length === 0 && scenario.timeline.length === 0;
+  return (
+    state.view.consoleOpen ?? (isBare || actions.some(({ action }) => action.do.endsWith('ctl')))
+  );
+}
+
 export function obstacleToActing(state: State): Obstacle {
   const { run, instant, playback } = state;
   if (run === null || playback.state === 'loading') return 'none';

@@ -39,6 +39,10 @@ export interface View {
   readonly marksOpen: boolean;
   /** The field for a write to etcd is open. */
   readonly proposing: boolean;
+  /** null = where the run asks for it (`isConsoleOpen`). */
+  readonly consoleOpen: boolean | null;
+  /** On its way into the console's field, which takes the focus; '' = only that, null = nothing. */
+  readonly consoleLine: string | null;
   /** The row of branches is asked for, even if there is only one. */
   readonly branchesOpen: boolean;
   /** The first panel has the stage to itself. */
@@ -96,6 +100,8 @@ export const defaultView: View = {
   whyOpen: false,
   marksOpen: false,
   proposing: false,
+  consoleOpen: null,
+  consoleLine: null,
   branchesOpen: false,
   maximized: false,
   letterKeys: true,

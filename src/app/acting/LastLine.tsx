@@ -93,7 +93,8 @@ function Heard({
         </span>
         {output.length > 0 ? (
           <span className={failed ? 'mono fail' : 'mono ok'} lang="en">
-            {output.join(' ')}
+            {/* A page of output is for the console. */}
+            {last.command.said && output.length > 1 ? `${output[0]} …` : output.join(' ')}
           </span>
         ) : (
           endedAt === null && (

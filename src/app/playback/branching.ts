@@ -24,8 +24,11 @@ import { isPlaying } from '../../store/playback';
 import { isTold, ownDeeds, type Store } from '../../store/store';
 
 export interface Branching {
-  /** Does something now, at the instant on screen; nothing where `obstacleToActing` names an obstacle. */
-  act(actions: readonly (Action | Deed)[]): Promise<void>;
+  /**
+   * Does something now, at the instant on screen; nothing where `obstacleToActing` names an obstacle. `carriesOn`: what has
+   * been seen beyond it is no future to be kept.
+   */
+  act(actions: readonly (Action | Deed)[], carriesOn?: boolean): Promise<void>;
   /** Does something at the beginning of the run and stays at the instant on screen. */
   actAtStart(actions: readonly Action[]): Promise<void>;
   undo(): Promise<void>;
@@ -131,7 +134,7 @@ export function createBranching({ store, query, seen, pause, play, idle, show }:
   }
 
   return {
-    act: (actions) =>
+    act: (actions, carriesOn) =>
       inTurn(async () => {
         const wasPlaying = isPlaying(store.getState().playback);
         pause();
@@ -143,7 +146,7 @@ export function createBranching({ store, query, seen, pause, play, idle, show }:
         const at = instant.at + (isBehindEvent(instant) ? 1 : 0);
         // What is offered is an action of its verb.
         const done = actions.map((action): UserAction => ({ at, action: action as Action }));
-        const next = act(branches, done, { cursor: cursorOf(instant), seen: seen() });
+        const next = act(branches, done, { cursor: cursorOf(instant), seen: carriesOn ? 0 : seen() });
         skipQuestion(store);
         await showBranch(next, { at });
         // Whoever leaves a future first looks at where he is.

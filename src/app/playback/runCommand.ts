@@ -72,6 +72,7 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
       : { cutting: null },
   ),
   propose: changing(() => ({ proposing: true })),
+  console: changing(() => ({ consoleOpen: true, consoleLine: '' })),
   palette: changing(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
   share: changing(({ shareOpen }) => ({ shareOpen: !shareOpen })),
   depth: ({ store, session }) => void backToLesson(store, session),

@@ -1,6 +1,7 @@
 import type { LinkView } from '../../link/link';
+import { endOf } from '../../scenario/runEnd';
 import type { Scenario } from '../../scenario/types';
-import type { Forest } from '../../store/branches';
+import { currentBranch, type Forest } from '../../store/branches';
 import type { Clamp } from '../../store/place';
 import { printTime } from '../../ui/narration';
 
@@ -20,8 +21,9 @@ export async function clamp(view: LinkView, scenario: Scenario, forest: Forest):
   const fitting: { -readonly [K in keyof LinkView]: LinkView[K] } = { ...rest };
 
   if (t !== undefined) {
-    fitting.t = Math.min(t, scenario.until);
-    if (t > scenario.until) note('t', printTime(t), printTime(scenario.until));
+    const end = endOf(scenario, currentBranch(forest).actions);
+    fitting.t = Math.min(t, end);
+    if (t > end) note('t', printTime(t), printTime(end));
   }
   // Behind the last step stands the end of the lesson.
   const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);

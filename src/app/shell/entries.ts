@@ -7,7 +7,7 @@ import { PANELS, type PanelName } from '../../components/panels';
 import { extending, STRATEGIES } from '../../components/scheduler/schedulerConfig';
 import { RATES } from '../../player/pace';
 import type { Bilingual } from '../../scenario/types';
-import { obstacleToActing } from '../../store/acting';
+import { hasConsole, obstacleToActing } from '../../store/acting';
 import { currentBranch } from '../../store/branches';
 import { PENDING } from '../../store/place';
 import { sceneOf } from '../../store/selectors';
@@ -218,6 +218,7 @@ const titles: Readonly<Record<Command, Bilingual>> = {
   split: { en: 'Two branches side by side', ko: '두 갈래 나란히 보기' },
   cutMode: { en: 'Cut the network', ko: '네트워크 끊기' },
   propose: { en: 'Write to etcd', ko: 'etcd에 쓰기' },
+  console: { en: 'Console: kubectl and etcdctl', ko: '콘솔: kubectl과 etcdctl' },
   palette: { en: 'Find', ko: '찾기' },
   share: { en: 'Share this moment', ko: '이 순간 공유' },
   depth: { en: 'Back to the lesson', ko: '레슨으로 돌아가기' },
@@ -230,6 +231,7 @@ const titles: Readonly<Record<Command, Bilingual>> = {
 const possible: Readonly<Partial<Record<Command, (state: State) => boolean>>> = {
   // It is open.
   palette: () => false,
+  console: hasConsole,
   stepBack: ({ instant }) => instant.step > 0,
   rawBack: ({ instant }) => instant.step > 0,
   start: ({ instant }) => instant.at > 0,

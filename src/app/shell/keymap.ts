@@ -31,6 +31,7 @@ export type Command =
   | 'split'
   | 'cutMode'
   | 'propose'
+  | 'console'
   | 'palette'
   | 'share'
   | 'depth'
@@ -82,6 +83,7 @@ export type KeyText =
   | 'marks'
   | 'cut'
   | 'propose'
+  | 'console'
   | 'maximize'
   | 'palette'
   | 'share'
@@ -149,6 +151,7 @@ export const keyRows: readonly KeyRow[] = [
   { text: 'marks', caps: ['Shift B'], presses: { 'shift+b': 'marks' } },
   { text: 'cut', caps: ['X'], presses: { x: 'cutMode' } },
   { text: 'propose', caps: ['C'], presses: { c: 'propose' } },
+  { text: 'console', caps: ['`'], presses: { '`': 'console' } },
   {
     text: 'panel',
     caps: ['1', '2'],
@@ -343,6 +346,7 @@ const groupOf: Readonly<Record<Command, KeyGroup>> = {
   inspector: 'causes',
   cutMode: 'acting',
   propose: 'acting',
+  console: 'acting',
   undo: 'acting',
   redo: 'acting',
   split: 'acting',

@@ -1,6 +1,7 @@
 import { readsAt, writeOf } from '../../components/client/verbs';
+import { hasConsole } from '../../store/acting';
 import type { State } from '../../store/store';
-import { horizonOf } from '../../store/store';
+import { changeView, horizonOf } from '../../store/store';
 import { printTime } from '../../ui/narration';
 import { trackOf } from '../lesson/segments';
 import { type Entry, same } from './entry';
@@ -26,6 +27,7 @@ const deedReaders: readonly (readonly [RegExp, Reader])[] = [
 ];
 
 export function typedEntries(query: string, state: State, mayAct: boolean): Entry[] {
+  if (/^(kubectl|etcdctl) +\S/.test(query.trim())) return [consoleEntry(query.trim(), state)];
   if (state.run === null) return [];
   const all = mayAct ? [...readers, ...deedReaders] : readers;
   return all.flatMap(([pattern, read]) => {
@@ -36,6 +38,31 @@ export function typedEntries(query: string, state: State, mayAct: boolean): Entr
       ? []
       : read(match, state).map((entry) => ({ ...entry, group: 'typed' as const }));
   });
+}
+
+/** Into the console of the run on the stage; where that cannot take the line, into the playground's. */
+function consoleEntry(line: string, state: State): Entry {
+  const hasTool = line.startsWith('etcdctl') || state.run?.input.scenario.cluster.kube != null;
+  const isHere = state.place.page === 'stage' && hasConsole(state) && hasTool;
+  return {
+    id: 'typed/console',
+    group: 'typed',
+    title: isHere
+      ? { en: 'Put into the console', ko: '콘솔에 입력' }
+      : { en: "Put into the playground's console", ko: '놀이터의 콘솔에 입력' },
+    detail: same(line),
+    run({ store, follow }) {
+      // The console of the run that is left must not take it.
+      if (!isHere) {
+        const unsubscribe = store.subscribe(({ run }) => {
+          if (run?.input.scenario.id !== 'playground') return;
+          unsubscribe();
+          changeView(store, { consoleOpen: true, consoleLine: line });
+        });
+        follow('/s/playground');
+      } else changeView(store, { consoleOpen: true, consoleLine: line });
+    },
+  };
 }
 
 function seed([, digits = '']: RegExpExecArray, { run }: State): Entry[] {

@@ -1,5 +1,6 @@
 import './stage.css';
 import { useDeferredValue } from 'react';
+import { isConsoleOpen } from '../../store/acting';
 import { stagedPanels } from '../../store/shownPanels';
 import { useSay } from '../../ui/i18n';
 import { part } from '../../ui/later';
@@ -40,6 +41,7 @@ const Caption = part(() => import('../lesson/Caption'));
 const Doubts = part(() => import('../shell/Doubts'));
 const Failure = part(() => import('./Failure'));
 const Challenge = part(() => import('../lesson/Challenge'));
+const Dock = part(() => import('../console/Dock'));
 const RunNews = part(() => import('./RunNews'));
 
 /** One run and everything that looks at it. */
@@ -69,6 +71,7 @@ export function Stage({ layout }: { layout: Layout }) {
     ({ place, run }) =>
       place.page === 'stage' && run !== null && place.cameFrom === run.input.scenario.lesson.length,
   );
+  const isDocked = useOrreryState(isConsoleOpen);
   const isLab = useOrreryState(({ run }) => run?.input.scenario.cluster.lab != null);
   const hasColumn = useOrreryState((state) => hasInspectorColumn(layout, state));
   // Two branches side by side need the room of its column.
@@ -127,6 +130,7 @@ export function Stage({ layout }: { layout: Layout }) {
         <Chain />
         {layout !== 'article' && <Branches />}
         {isSeen ? <TimelineStrip layout={strip} /> : <TimelineRoom layout={strip} />}
+        {isDocked && <Dock layout={layout} />}
       </div>
     </InTurn>
   );

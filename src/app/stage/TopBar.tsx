@@ -1,5 +1,6 @@
 import './topBar.css';
 import { type FormEvent, useId } from 'react';
+import { hasConsole, isConsoleOpen } from '../../store/acting';
 import { hasScenes } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { secondLang } from '../../store/view';
@@ -22,6 +23,7 @@ export function TopBar() {
       <SeedField />
       <LangButton />
       <ThemeButton />
+      <ConsoleButton />
       <ShareButton />
       <FindButton />
       <KeysButton />
@@ -45,6 +47,7 @@ export function ArticleBar() {
           {lesson.number} / {lesson.total}
         </span>
       )}
+      {lesson === null && <ConsoleButton />}
       <LessonButton />
     </header>
   );
@@ -161,6 +164,23 @@ export function readSeed(text: FormDataEntryValue | null): number | null {
   if (!/^\d{1,10}$/.test(trimmed)) return null;
   const seed = Number(trimmed);
   return seed <= 0xffff_ffff ? seed : null;
+}
+
+export function ConsoleButton() {
+  const say = useSay();
+  const { store } = useOrrery();
+  const isOpen = useOrreryState(isConsoleOpen);
+  if (!useOrreryState(hasConsole)) return null;
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-expanded={isOpen}
+      onClick={() => changeView(store, { consoleOpen: !isOpen, consoleLine: '' })}
+    >
+      {say('bar.console')}
+    </button>
+  );
 }
 
 /** Opens the dialog in which the moment, the run or the scenario can be taken along. */

@@ -10,6 +10,7 @@ export const en = {
     'You are on your own: play it, act on the cluster, cut the network. The lesson waits for you.',
   'bar.seed': 'seed',
   'bar.seedHint': 'Seed of the run. Another number is another run of the same scenario.',
+  'bar.console': 'Console',
   'bar.share': 'Share',
   'bar.find': 'Find an action, an entity or a scenario',
   'bar.keys': 'Keyboard shortcuts',

@@ -1,0 +1,198 @@
+import { createStore } from 'zustand/vanilla';
+import { HAND } from '../../components/client/types';
+import type { Action } from '../../components/list';
+import { CLIENT_TIMEOUT } from '../../components/verb';
+import type { Tool } from '../../player/types';
+import { checkAction, knownIn } from '../../scenario/checkTimeline';
+import { isPlaying } from '../../store/playback';
+import type { Orrery } from '../../ui/orrery';
+import { texts } from './consoleTexts';
+import type { Line } from './pastedLines';
+
+/** Whoever sits at the console: turns lines into deeds, one after the other, and moves the clock for them. */
+
+/** A line that never became a deed. It stands in the transcript until the next line is entered. */
+export interface Refused {
+  readonly line: string;
+  readonly message: string;
+  readonly remedy: string;
+}
+
+/** What the console remembers beside the run, also while it is closed. */
+export interface Seat {
+  /** The run that the next four are about. */
+  readonly of: string;
+  /** null = the first that the run has. */
+  readonly tool: Tool | null;
+  readonly member: string | null;
+  /** Ctrl+L has put away the commands of these events. */
+  readonly cleared: readonly number[];
+  readonly refused: Refused | null;
+  /** Entered, and not begun yet. */
+  readonly waiting: readonly Line[];
+  readonly isBusy: boolean;
+  /** Oldest first. */
+  readonly history: readonly string[];
+  readonly isTall: boolean;
+}
+
+const fresh = { tool: null, member: null, cleared: [], refused: null, waiting: [] } as const;
+export const seat = createStore<Seat>()(() => ({
+  ...fresh,
+  of: '',
+  isBusy: false,
+  history: [],
+  isTall: false,
+}));
+
+/** Another run is on the stage. */
+export function sitAt(of: string): void {
+  if (seat.getState().of !== of) seat.setState({ ...fresh, of });
+}
+
+const SECOND = 1_000_000;
+/** A command that ends within so long is not watched: its end is jumped to. */
+const PROMPT = 2 * SECOND;
+const FOR_EVER = Number.MAX_SAFE_INTEGER;
+/** Seconds that an empty line lets pass. */
+export const A_WHILE = 10;
+/** What the verbs take, and so what a link can bring back. */
+const LONGEST = { command: 16_384, stdin: 4_000_000 };
+
+export async function enter(orrery: Orrery, lines: readonly Line[]): Promise<void> {
+  const written = lines.map((line) => line.written);
+  seat.setState(({ waiting, history }) => ({
+    waiting: [...waiting, ...lines],
+    history: [...history.filter((one) => !written.includes(one)), ...written].slice(-500),
+  }));
+  if (seat.getState().isBusy) return;
+  seat.setState({ isBusy: true });
+  for (let line = take(); line !== undefined; line = take())
+    // A run that is left or breaks meanwhile answers nothing; one that is broken says so itself.
+    await carryOut(orrery, line).catch(() => seat.setState({ waiting: [] }));
+  seat.setState({ isBusy: false });
+}
+
+function take(): Line | undefined {
+  const [line, ...waiting] = seat.getState().waiting;
+  if (line !== undefined) seat.setState({ waiting, refused: null });
+  return line;
+}
+
+async function carryOut(orrery: Orrery, line: Line): Promise<void> {
+  const { store, session } = orrery;
+  const { tool, command, stdin } = line;
+  const { run, view, playback } = store.getState();
+  if (run === null) return;
+  const words = texts[view.lang];
+  // What was pasted behind a refused line counted on it.
+  const refuse = (message: string, remedy: string) =>
+    seat.setState({ refused: { line: command.slice(0, 500), message, remedy }, waiting: [] });
+  if (command === 'clear') return clear(orrery, tool);
+  const [, slept] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
+  if (tool === 'etcdctl' && slept !== undefined) return letPass(orrery, Number(slept));
+  if (playback.state === 'broken') return refuse(words.broken, words.brokenRemedy);
+  if (command.length > LONGEST.command || (stdin?.length ?? 0) > LONGEST.stdin)
+    return refuse(words.tooLong, words.tooLongRemedy);
+
+  const { scenario, actions } = run.input;
+  const known = knownIn(
+    scenario.cluster,
+    [...scenario.timeline, ...actions].map(({ action }) => action),
+  );
+  const member = seat.getState().member ?? known.members[0] ?? 'leader';
+  const action: Action =
+    tool === 'kubectl'
+      ? { do: 'kubectl', command, ...(stdin !== undefined && { stdin }) }
+      : {
+          do: 'etcdctl',
+          client: HAND,
+          member,
+          command: command.replace(/^etcdctl +/, ''),
+          timeout: CLIENT_TIMEOUT,
+        };
+  // As a link is judged: what becomes a deed here comes back from there.
+  const [finding] = checkAction(action, known, []);
+  if (finding !== undefined) return refuse(finding.message, finding.remedy);
+  seat.setState({ tool });
+
+  // The clock of a command that is waited for is not the viewer's own.
+  const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
+  isFollowing = false;
+  await act(orrery, action);
+  const isAwaited = /\bsleep\b/.test(command) || seat.getState().waiting.length > 0;
+  const end = await session.query('ending', { tool, within: isAwaited ? FOR_EVER : PROMPT });
+  if (end === null) return follow(orrery, tool);
+  await jump(orrery, end);
+  if (wasPlaying) session.play();
+}
+
+/** The run plays because a command has not ended. */
+let isFollowing = false;
+
+/** Plays on, and stops at the command's end once that is known. */
+function follow({ store, session }: Orrery, tool: Tool): void {
+  const { branches } = store.getState();
+  isFollowing = true;
+  session.query('ending', { tool, within: FOR_EVER }).then(
+    (end) => {
+      const now = store.getState();
+      if (end === null || now.branches !== branches || !isPlaying(now.playback)) return;
+      if (end > now.instant.at) session.playTo(end);
+      else session.pause();
+    },
+    () => undefined,
+  );
+  session.play();
+  const unsubscribe = store.subscribe(({ playback }) => {
+    if (isPlaying(playback)) return;
+    isFollowing = false;
+    unsubscribe();
+  });
+}
+
+async function jump({ session }: Orrery, at: number): Promise<void> {
+  session.step({ at });
+  await session.settled();
+}
+
+async function act(orrery: Orrery, action: Action): Promise<void> {
+  const { store, session } = orrery;
+  session.pause();
+  await session.settled();
+  const { at, end } = store.getState().instant;
+  // Nothing can be done at the last instant; a moment before it, a line makes the run longer.
+  const isAtEnd = at >= end.at;
+  if (isAtEnd) await jump(orrery, end.at - 2);
+  await session.act([action], isAtEnd);
+  // A branch that takes long to compute opens at its start, and comes here by itself.
+  await session.settled();
+}
+
+/** Ctrl+C. */
+export async function interrupt(orrery: Orrery, tool: Tool): Promise<void> {
+  seat.setState({ waiting: [] });
+  const action: Action =
+    tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: HAND, signal: 'INT' };
+  await act(orrery, action);
+  // A lock is given up first.
+  const end = await orrery.session.query('ending', { tool, within: FOR_EVER });
+  if (end !== null && end > orrery.store.getState().instant.at) await jump(orrery, end);
+}
+
+/** Ctrl+L. What still runs stays in sight. */
+export async function clear({ session }: Orrery, tool: Tool): Promise<void> {
+  const shown = await session.query('transcript', { tool });
+  const gone = shown.filter(({ isRunning }) => !isRunning).map(({ event }) => event);
+  seat.setState(({ cleared }) => ({ cleared: [...new Set([...cleared, ...gone])], refused: null }));
+}
+
+/** No deed, unless the run would end before: then `sleep` makes it longer. */
+export async function letPass(orrery: Orrery, seconds: number): Promise<void> {
+  await orrery.session.settled();
+  const { instant, run } = orrery.store.getState();
+  const at = instant.at + seconds * SECOND;
+  if (at >= instant.end.at && run?.input.scenario.cluster.kube != null)
+    await act(orrery, { do: 'kubectl', command: `sleep ${seconds}` });
+  await jump(orrery, at);
+}
