@@ -1,8 +1,20 @@
+import { WAIT } from './waitCommand';
+import { AUTH_COMMANDS } from './authCommands';
+import { CONTAINER_COMMANDS } from './containerCommands';
+import { MARK_COMMANDS } from './markCommands';
 import { GET } from './getCommand';
 import type { KubectlCommand } from './program';
+import { ROLLOUT_COMMANDS } from './rolloutCommands';
+import { SET_COMMANDS } from './setCommands';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
+  ...SET_COMMANDS,
+  ...ROLLOUT_COMMANDS,
+  ...MARK_COMMANDS,
+  WAIT,
+  ...AUTH_COMMANDS,
+  ...CONTAINER_COMMANDS,
   GET,
 ];
 
@@ -15,4 +27,7 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   plugin: '',
   completion: 'press Tab',
   certificate: '',
+  'auth reconcile': 'try kubectl apply',
+  'set selector': 'try kubectl patch',
+  'set subject': 'try kubectl patch',
 };
