@@ -3,7 +3,7 @@ import { storedObjects } from '../components/apiserver/objects';
 import type { ClusterWorld } from '../components/contract';
 import { CTL_VERBS } from '../components/etcd/ctl/commands';
 import { membersIn, newestStore } from '../components/etcd/members';
-import { keysAt, prefixInterval } from '../components/etcd/mvcc/store';
+import { keysAt, prefixInterval } from '../components/etcd/mvcc/keys';
 import { KUBECTL_COMMANDS } from '../components/kubectl/cli/kubectlCommands';
 import { CONTEXT_NAMESPACE, commandIn, GLOBAL_FLAGS } from '../components/kubectl/cli/kubectlLine';
 import { isCalled } from '../components/kubectl/sim/errands';

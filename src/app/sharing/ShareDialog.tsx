@@ -2,6 +2,8 @@ import './share.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { encode } from 'uqr';
 import type { Link } from '../../link/link';
+import { writtenDuration } from '../../components/values';
+import { endOf } from '../../scenario/runEnd';
 import { changeView } from '../../store/store';
 import { later } from '../../ui/later';
 import { printNumber, printTime } from '../../ui/narration';
@@ -104,8 +106,12 @@ function FileBody() {
     if (source === null) throw new Error(`there is no scenario ${id}`);
     const { withActions } = await writer();
     const actions = changes ? run.input.actions : [];
-    const { seed } = run.input;
-    const text = withActions(source, { seed, actions, comment: words.comment(actions.length) });
+    const { seed, scenario } = run.input;
+    // Lines of the console have made the run longer.
+    const end = endOf(scenario, actions);
+    const fields = end > scenario.until ? { until: writtenDuration(end) } : {};
+    const comment = words.comment(actions.length);
+    const text = withActions(source, { seed, actions, comment, fields });
     save(name, text, 'application/yaml');
   }
 

@@ -41,6 +41,7 @@ export default function ArticleAfter() {
 /** What stands in the bar elsewhere. */
 function ArticleSettings() {
   const title = useOrreryState(({ run }) => run?.input.scenario.title ?? null);
+  const hasLesson = useLesson() !== null;
   if (title === null) return null;
   return (
     <footer className="article-settings">
@@ -49,7 +50,7 @@ function ArticleSettings() {
       <LangButton />
       <ThemeButton />
       <ShareButton />
-      {useLesson() !== null && <ConsoleButton />}
+      {hasLesson && <ConsoleButton />}
       <FindButton />
       <MarksButton />
     </footer>
