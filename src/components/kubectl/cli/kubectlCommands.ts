@@ -1,11 +1,11 @@
-import { WAIT } from './waitCommand';
 import { AUTH_COMMANDS } from './authCommands';
 import { CONTAINER_COMMANDS } from './containerCommands';
-import { MARK_COMMANDS } from './markCommands';
 import { GET } from './getCommand';
+import { MARK_COMMANDS } from './markCommands';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { SET_COMMANDS } from './setCommands';
+import { WAIT } from './waitCommand';
 
 /** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
@@ -16,6 +16,21 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...AUTH_COMMANDS,
   ...CONTAINER_COMMANDS,
   GET,
+import { APPLY_COMMANDS } from './applyCommands';
+import { ACCESS_GENERATORS } from './createAccess';
+import { CREATE_COMMANDS } from './createCommands';
+import { DELETE_COMMAND } from './deleteCommand';
+import { EDIT_COMMANDS } from './editCommands';
+import { RUN_COMMANDS } from './runCommands';
+
+/** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
+export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
+  ...APPLY_COMMANDS,
+  ...CREATE_COMMANDS,
+  ...ACCESS_GENERATORS,
+  ...RUN_COMMANDS,
+  ...EDIT_COMMANDS,
+  DELETE_COMMAND,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
