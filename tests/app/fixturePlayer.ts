@@ -134,6 +134,9 @@ export class FixturePlayer implements Player {
     const answers: { [Name in QueryName]: Queries[Name]['answer'] } = {
       actor: null,
       missed: [],
+      transcript: [],
+      ending: null,
+      completions: [],
       timeline: tenEvents,
       lesson: lessonAnswer,
       fingerprint: { fingerprint: '0123abcd' },
