@@ -4,12 +4,14 @@ import { CONTAINER_COMMANDS } from './containerCommands';
 import { ACCESS_GENERATORS } from './createAccess';
 import { CREATE_COMMANDS } from './createCommands';
 import { DELETE_COMMAND } from './deleteCommand';
+import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import { EDIT_COMMANDS } from './editCommands';
 import { GET } from './getCommand';
 import { MARK_COMMANDS } from './markCommands';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { RUN_COMMANDS } from './runCommands';
+import { SERVER_FACTS } from './serverFacts';
 import { SET_COMMANDS } from './setCommands';
 import { WAIT } from './waitCommand';
 
@@ -22,12 +24,14 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...AUTH_COMMANDS,
   ...CONTAINER_COMMANDS,
   GET,
+  ...SERVER_FACTS,
   ...APPLY_COMMANDS,
   ...CREATE_COMMANDS,
   ...ACCESS_GENERATORS,
   ...RUN_COMMANDS,
   ...EDIT_COMMANDS,
   DELETE_COMMAND,
+  ...DESCRIBE_COMMANDS,
 ];
 
 /** Real commands that are not modelled, each with what to do instead; '' = nothing. */
@@ -39,6 +43,8 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   plugin: '',
   completion: 'press Tab',
   certificate: '',
+  'config set-cluster': 'there is one cluster',
+  'config set-credentials': 'try --as or --token',
   'auth reconcile': 'try kubectl apply',
   'set selector': 'try kubectl patch',
   'set subject': 'try kubectl patch',
