@@ -117,9 +117,7 @@ function ofKubectl(world: ClusterWorld, words: readonly string[], word: string):
   const [, flag] = /^(-[^=]+)=/.exec(word) ?? [];
   if (flag !== undefined) return valuesOf(flag).map((value) => `${flag}=${value}`);
   if (word.startsWith('-'))
-    return flags.map(
-      ([names, kind]) => `--${names.split(',')[0]}${kind === 'switch' ? '' : '='}`,
-    );
+    return flags.map(([names, kind]) => `--${names.split(',')[0]}${kind === 'switch' ? '' : '='}`);
   const last = words.at(-1) ?? '';
   if (takesValue(last) || /^[<>]/.test(last)) return valuesOf(last);
   const next = following(

@@ -1,5 +1,4 @@
-import { HAND } from '../components/client/types';
-import type { ClientBody, ClientState } from '../components/client/types';
+import { type ClientBody, type ClientState, HAND } from '../components/client/types';
 import { labelOfCall } from '../components/etcd/ctl/dialogues';
 import { parseCtl } from '../components/etcd/ctl/parseCtl';
 import { isProblem } from '../components/etcd/ctl/types';

@@ -1,7 +1,7 @@
 import type { Scenario, UserAction } from './types';
 
 /** A line of the console, or its Ctrl+C. */
-export function isTyped({ action }: UserAction): boolean {
+function isTyped({ action }: UserAction): boolean {
   return /^(kubectl|interrupt|etcdctl|quit)$/.test(action.do);
 }
 

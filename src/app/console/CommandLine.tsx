@@ -87,7 +87,13 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
   }
 
   /** Whether the key was the console's. */
-  function press({ key, code, ctrlKey, shiftKey, currentTarget: own }: KeyboardEvent<HTMLTextAreaElement>): boolean {
+  function press({
+    key,
+    code,
+    ctrlKey,
+    shiftKey,
+    currentTarget: own,
+  }: KeyboardEvent<HTMLTextAreaElement>): boolean {
     const { selectionStart: from, selectionEnd: to } = own;
     // By its place where the keyboard writes Hangul.
     const letter = /^[a-z]$/.test(key) ? key : code.slice(3).toLowerCase();

@@ -56,7 +56,11 @@ export default function Dock({ layout }: { layout: Layout }) {
           {words.pass(A_WHILE)}
         </button>
         {layout !== 'article' && (
-          <button type="button" className="quiet" onClick={() => seat.setState({ isTall: !isTall })}>
+          <button
+            type="button"
+            className="quiet"
+            onClick={() => seat.setState({ isTall: !isTall })}
+          >
             {isTall ? words.lower : words.taller}
           </button>
         )}

@@ -101,7 +101,9 @@ function linked(
   const parts: ReactNode[] = [];
   let from = 0;
   const namespace = / (?:-n|--namespace)[ =](\S+)/.exec(line)?.[1] ?? 'default';
-  for (const match of text.matchAll(/(?<!\S)(?:([a-z]+)[a-z0-9.]*\/)?([a-z0-9][a-z0-9.-]*)(?!\S)/g)) {
+  for (const match of text.matchAll(
+    /(?<!\S)(?:([a-z]+)[a-z0-9.]*\/)?([a-z0-9][a-z0-9.-]*)(?!\S)/g,
+  )) {
     const [word, kind, name = ''] = match;
     const isFirst = match.index === 0 || text[match.index - 1] === '\n';
     const fitting = (names.get(name) ?? []).filter((id) => {

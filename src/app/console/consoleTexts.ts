@@ -9,7 +9,8 @@ const en = {
   passLabel: (seconds: number) => `Let ${seconds} seconds pass`,
   stop: 'Interrupt',
   field: (tool: string) => `Command line of ${tool}`,
-  stands: (seconds: number) => `The clock stands. Enter lets ${seconds} s pass · Tab completes · ↑ recalls`,
+  stands: (seconds: number) =>
+    `The clock stands. Enter lets ${seconds} s pass · Tab completes · ↑ recalls`,
   plays: 'The clock runs. Tab completes · ↑ recalls',
   runs: 'Still running. Ctrl+C ends it',
   short: 'Type a command',
@@ -43,7 +44,8 @@ const ko: typeof en = {
   passLabel: (seconds) => `${seconds}초 흘려보내기`,
   stop: '중단',
   field: (tool) => `${tool} 명령줄`,
-  stands: (seconds) => `시계가 멈춰 있어요. Enter ${seconds}초 흘려보내기 · Tab 자동 완성 · ↑ 이전 명령`,
+  stands: (seconds) =>
+    `시계가 멈춰 있어요. Enter ${seconds}초 흘려보내기 · Tab 자동 완성 · ↑ 이전 명령`,
   plays: '시간이 흐르고 있어요. Tab 자동 완성 · ↑ 이전 명령',
   runs: '아직 실행 중이에요. Ctrl+C로 끝내요',
   short: '명령을 입력하세요',

@@ -4,6 +4,7 @@ import type { Action } from '../../components/list';
 import { CLIENT_TIMEOUT } from '../../components/verb';
 import type { Tool } from '../../player/types';
 import { checkAction, knownIn } from '../../scenario/checkTimeline';
+import { openEditorFor } from '../../store/editing';
 import { isPlaying } from '../../store/playback';
 import type { Orrery } from '../../ui/orrery';
 import { texts } from './consoleTexts';
@@ -12,14 +13,14 @@ import type { Line } from './pastedLines';
 /** Whoever sits at the console: turns lines into deeds, one after the other, and moves the clock for them. */
 
 /** A line that never became a deed. It stands in the transcript until the next line is entered. */
-export interface Refused {
+interface Refused {
   readonly line: string;
   readonly message: string;
   readonly remedy: string;
 }
 
 /** What the console remembers beside the run, also while it is closed. */
-export interface Seat {
+interface Seat {
   /** The run that the next four are about. */
   readonly of: string;
   /** null = the first that the run has. */
@@ -114,7 +115,10 @@ async function carryOut(orrery: Orrery, line: Line): Promise<void> {
   // As a link is judged: what becomes a deed here comes back from there.
   const [finding] = checkAction(action, known, []);
   if (finding !== undefined) return refuse(finding.message, finding.remedy);
-  seat.setState({ tool });
+  // Events to come may take the numbers of those that were put away in another future.
+  const { step } = store.getState().instant;
+  seat.setState(({ cleared }) => ({ tool, cleared: cleared.filter((event) => event < step) }));
+  if (stdin === undefined && openEditorFor(store, command)) return untilEdited(orrery);
 
   // The clock of a command that is waited for is not the viewer's own.
   const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
@@ -125,6 +129,18 @@ async function carryOut(orrery: Orrery, line: Line): Promise<void> {
   if (end === null) return follow(orrery, tool);
   await jump(orrery, end);
   if (wasPlaying) session.play();
+}
+
+/** The editor makes the deed, if there is one. Lines behind it wait, as they do in a terminal. */
+async function untilEdited({ store, session }: Orrery): Promise<void> {
+  await new Promise<void>((resolve) => {
+    const unsubscribe = store.subscribe(({ view }) => {
+      if (view.manifests !== null) return;
+      unsubscribe();
+      resolve();
+    });
+  });
+  await session.settled();
 }
 
 /** The run plays because a command has not ended. */

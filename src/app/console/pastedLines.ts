@@ -27,7 +27,11 @@ export function linesIn(text: string, tab: Tool): Line[] | null {
       command = command.endsWith('\\') ? command.slice(0, -1) + next : `${command}\n${next}`;
     }
     command = command.trim();
-    const tool = /^etcd[cu]tl\b/.test(command) ? 'etcdctl' : /^k(ubectl)?\b/.test(command) ? 'kubectl' : tab;
+    const tool = /^etcd[cu]tl\b/.test(command)
+      ? 'etcdctl'
+      : /^k(ubectl)?\b/.test(command)
+        ? 'kubectl'
+        : tab;
     const [mark, , end] = HERE.exec(command) ?? [];
     if (mark === undefined) {
       if (tool === 'etcdctl' && /^(etcdctl +)?(-\S+ +)*txn\b/.test(command)) {
@@ -47,7 +51,7 @@ export function linesIn(text: string, tab: Tool): Line[] | null {
     lines.push(
       tool === 'etcdctl'
         ? { tool, command: `${bare}\n${stdin.join('')}`, written }
-        : { tool, command: bare.replace(/^cat +\|/, 'cat |'), stdin: stdin.join(''), written },
+        : { tool, command: bare, stdin: stdin.join(''), written },
     );
   }
   return lines;

@@ -146,7 +146,10 @@ export function createBranching({ store, query, seen, pause, play, idle, show }:
         const at = instant.at + (isBehindEvent(instant) ? 1 : 0);
         // What is offered is an action of its verb.
         const done = actions.map((action): UserAction => ({ at, action: action as Action }));
-        const next = act(branches, done, { cursor: cursorOf(instant), seen: carriesOn ? 0 : seen() });
+        const next = act(branches, done, {
+          cursor: cursorOf(instant),
+          seen: carriesOn ? 0 : seen(),
+        });
         skipQuestion(store);
         await showBranch(next, { at });
         // Whoever leaves a future first looks at where he is.

@@ -1,8 +1,8 @@
 import './share.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { encode } from 'uqr';
-import type { Link } from '../../link/link';
 import { writtenDuration } from '../../components/values';
+import type { Link } from '../../link/link';
 import { endOf } from '../../scenario/runEnd';
 import { changeView } from '../../store/store';
 import { later } from '../../ui/later';

@@ -1,0 +1,63 @@
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, fingerprint, open, ready, snapshot, test } from './support/test';
+
+const field = (page: Page) => page.locator('.dock textarea');
+const outputs = (page: Page) => page.locator('[data-output]');
+
+async function type(page: Page, text: string): Promise<void> {
+  await field(page).fill(text);
+  await field(page).press('Enter');
+  await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
+}
+
+test('lines stay on one branch, outlast the document, and replay from the link', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/playground?lang=en&t=55s');
+  await expect(page.locator('.dock-empty')).toContainText('No pods yet');
+  await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
+  await field(page).fill('kubectl get po w');
+  await field(page).press('Tab');
+  await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
+  await field(page).press('Enter');
+  await expect(outputs(page).last()).toContainText('Running');
+  await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
+  expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
+
+  // Behind the colon stands the API server's own Status message.
+  await expect(outputs(page).nth(2)).toHaveText(
+    'Error from server (NotFound): pods "nope" not found',
+  );
+
+  await expect(page).toHaveURL(/t=63\.\d+s/);
+  const before = [await fingerprint(page), await outputs(page).allTextContents()] as const;
+  await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
+  await page.reload();
+  await ready(page);
+  await expect(outputs(page)).toHaveText(before[1]);
+  expect(await fingerprint(page)).toBe(before[0]);
+
+  await page.locator('[data-changed]').nth(1).click();
+  await expect(outputs(page)).toHaveCount(2);
+});
+
+test("etcdctl shows the scenario's commands, what a watch hears, and a refusal", async ({
+  page,
+}) => {
+  await open(page, '#/s/disaster?lang=en&t=25s');
+  await page.keyboard.press('`');
+  await expect(outputs(page).last()).toHaveText('blue');
+  await type(page, 'watch color\nput color green');
+  const watch = page.locator('[data-command="etcdctl watch color"] [data-output]');
+  await type(page, '');
+  await expect(watch).toHaveText('PUT color green');
+  await field(page).press('Control+c');
+  await expect(watch).toHaveText('PUT color green ^C');
+  await type(page, 'get a --endpoints e9');
+  await expect(page.locator('[data-refused]')).toContainText('there is no member e9');
+  if (process.env.ORRERY_FULL === '1') await expectAccessible(page);
+  await field(page).press('ArrowUp');
+  await expect(field(page)).toHaveValue('get a --endpoints e9');
+  await field(page).press('Control+l');
+  await expect(outputs(page)).toHaveCount(0);
+});
