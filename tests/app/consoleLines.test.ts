@@ -36,9 +36,9 @@ test('Tab writes what all completions share', () => {
 
 test('a line makes its run longer, and a link may act up to that end only', () => {
   const read = parseScenario(
-    '{apiVersion: orrery/v1, kind: Scenario, metadata: {name: a, title: a}, until: 60s, cluster: {nodes: 1}}',
+    '{apiVersion: orrery/v1, kind: Scenario, metadata: {name: a, title: {en: a, ko: a}}, until: 60s, cluster: {nodes: 1}}',
   );
-  if (!read.ok) throw new Error(JSON.stringify(read));
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
   const { scenario } = read;
   const line = (at: number, command: string): UserAction => ({
     at,

@@ -1,5 +1,14 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, fingerprint, open, ready, snapshot, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  fingerprint,
+  inNode,
+  open,
+  ready,
+  snapshot,
+  test,
+} from './support/test';
 
 const field = (page: Page) => page.locator('.dock textarea');
 const outputs = (page: Page) => page.locator('[data-output]');
@@ -8,6 +17,22 @@ async function type(page: Page, text: string): Promise<void> {
   await field(page).fill(text);
   await field(page).press('Enter');
   await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
+}
+
+/** What the API server sends to a plain request, with no console between. */
+async function statusFor(path: string): Promise<{ reason: string; message: string }> {
+  const { parseScenario, historyOf } = await inNode();
+  const read = parseScenario(`{
+    apiVersion: orrery/v1, kind: Scenario, metadata: { name: a, title: { en: a, ko: a } }, until: 4s,
+    cluster: { nodes: 1, etcd: { members: 1 } }, timeline: [{ at: 3s, do: request, method: GET, path: ${path} }] }`);
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
+  const history = await historyOf({ scenario: read.scenario, seed: 1, actions: [] });
+  history.complete();
+  const answer = [...history.all()].findLast(
+    ({ to, kind }) => to === 'kubectl/kubectl' && kind === 'message',
+  );
+  if (answer === undefined) throw new Error('the API server has not answered');
+  return (answer.body as unknown as { body: { reason: string; message: string } }).body;
 }
 
 test('lines stay on one branch, outlast the document, and replay from the link', async ({
@@ -24,10 +49,8 @@ test('lines stay on one branch, outlast the document, and replay from the link',
   await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
   expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
 
-  // Behind the colon stands the API server's own Status message.
-  await expect(outputs(page).nth(2)).toHaveText(
-    'Error from server (NotFound): pods "nope" not found',
-  );
+  const { reason, message } = await statusFor('/api/v1/namespaces/default/pods/nope');
+  await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
 
   await expect(page).toHaveURL(/t=63\.\d+s/);
   const before = [await fingerprint(page), await outputs(page).allTextContents()] as const;
