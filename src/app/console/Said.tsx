@@ -18,8 +18,7 @@ export const Said = memo(
     const names = member === '' ? namesIn(store.getState()) : new Map<string, string[]>();
     const pick = (id: string) => {
       select(store, { kind: 'entity', id });
-      // On a phone its card would lie under the console.
-      if (window.innerWidth >= 640) changeView(store, { inspectorOpen: true });
+      changeView(store, { inspectorOpen: true });
     };
     return (
       <div className="dock-entry" data-command={line} data-running={typed.isRunning || undefined}>
