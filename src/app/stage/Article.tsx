@@ -4,7 +4,7 @@ import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { Hint } from '../lesson/Hint';
 import { useLesson } from '../lesson/useLesson';
 import { NoteMargin } from './NoteMargin';
-import { ModeSwitch, SeedField, ShareButton } from './TopBar';
+import { ConsoleButton, ModeSwitch, SeedField, ShareButton } from './TopBar';
 import { FindButton, LangButton, ThemeButton } from './ViewButtons';
 
 /** What follows the picture: the note, the hint, and the step to take next. */
@@ -41,6 +41,7 @@ export default function ArticleAfter() {
 /** What stands in the bar elsewhere. */
 function ArticleSettings() {
   const title = useOrreryState(({ run }) => run?.input.scenario.title ?? null);
+  const hasLesson = useLesson() !== null;
   if (title === null) return null;
   return (
     <footer className="article-settings">
@@ -49,6 +50,7 @@ function ArticleSettings() {
       <LangButton />
       <ThemeButton />
       <ShareButton />
+      {hasLesson && <ConsoleButton />}
       <FindButton />
       <MarksButton />
     </footer>
