@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { remarked } from '../../../src/cli/serve/remarks';
 import { viewObjects } from '../../../src/components/apiserver/objects';
 import { AUTOSCALER, type Autoscalers } from '../../../src/components/controllers/autoscaling';
 import {
@@ -7,6 +6,7 @@ import {
   tempered,
 } from '../../../src/components/controllers/sim/podautoscaler/arithmetic';
 import type { ControllersState } from '../../../src/components/controllers/types';
+import { remarked } from '../../../src/components/kubectl/cli/remarks';
 import { nextImage } from '../../../src/components/kubectl/rolloutVerbs';
 import { viewKubelet } from '../../../src/components/kubelet/part';
 import type { KubeletState } from '../../../src/components/kubelet/types';
