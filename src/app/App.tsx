@@ -32,6 +32,7 @@ const Lesson = part(async () => ({ default: (await import('./lesson/LessonPage')
 });
 
 const Pending = part(() => import('./pending/PendingPage'), { isPage: true });
+const Builder = part(() => import('./building/BuilderPage'), { isPage: true });
 
 // There is nothing to say before something has changed.
 const Announcer = part(() => import('./shell/Announcer'));
@@ -82,6 +83,7 @@ function Page() {
       <SkipLinks onStage={onStage} />
       {page === 'gallery' && <Home />}
       {page === 'pending' && <Pending />}
+      {page === 'build' && <Builder />}
       {page === 'lesson' && <Lesson />}
       {onStage && <Stage layout={layout} />}
       <Dialogs onCommand={run} />

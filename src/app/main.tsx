@@ -4,7 +4,7 @@ import { panelOf } from '../components/panels';
 import { withHeadStart } from '../player/headStart';
 import { createPlayer } from '../player/workerPlayer';
 import { readDone, writeDone } from '../store/done';
-import { PENDING, type Place } from '../store/place';
+import { BUILDER, PENDING, type Place } from '../store/place';
 import { isPlaying } from '../store/playback';
 import { preferenceChanges, readPreferences, writePreferences } from '../store/preferences';
 import { nameOfSelection } from '../store/selection';
@@ -163,7 +163,8 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
   }
   function write({ view, instant, playback, place, run }: State): void {
     const scenario = hasRun(place.page) ? run?.input.scenario.title[view.lang] : undefined;
-    const own = place.page === 'pending' ? PENDING.title[view.lang] : scenario;
+    const tool = place.page === 'pending' ? PENDING : place.page === 'build' ? BUILDER : null;
+    const own = tool?.title[view.lang] ?? scenario;
     const title = own === undefined ? 'Orrery' : `${own} · Orrery`;
     if (root.ownerDocument.title !== title) root.ownerDocument.title = title;
     put('lang', view.lang);

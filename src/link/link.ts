@@ -11,6 +11,8 @@ export type Route =
   | { readonly kind: 'gallery' }
   /** The tool that says why a pod is Pending; what it reads is no part of a link. */
   | { readonly kind: 'pending' }
+  /** The builder; `text` = a draft that travels in the link, comments and all. */
+  | { readonly kind: 'build'; readonly text?: string }
   | { readonly kind: 'scenario'; readonly id: string }
   /** A scenario document that travels in the link itself. */
   | { readonly kind: 'custom'; readonly document: unknown }
@@ -115,6 +117,8 @@ async function pathOf(route: Route): Promise<string> {
       return '/';
     case 'pending':
       return '/why-pending';
+    case 'build':
+      return route.text === undefined ? '/build' : `/build/${await encodePayload(route.text)}`;
     case 'scenario':
       return `/s/${encodeURIComponent(route.id)}`;
     case 'custom':
@@ -155,15 +159,17 @@ function parametersOf(query: string): Map<string, string> {
 async function routeOf(path: string, problems: LinkProblem[]): Promise<Route> {
   if (path === '' || path === '/') return { kind: 'gallery' };
   if (/^\/why-pending\/?$/i.test(path)) return { kind: 'pending' };
+  if (/^\/build\/?$/i.test(path)) return { kind: 'build' };
   const scenario = /^\/s\/([^/]+)\/?$/i.exec(path);
   if (scenario !== null) return { kind: 'scenario', id: decodeText(scenario[1] ?? '') };
   const live = /^\/live\/([\w-]{1,100})$/.exec(path);
   if (live !== null) return { kind: 'live', token: live[1] ?? '' };
-  const custom = /^\/x\/(.*)$/is.exec(path);
+  const custom = /^\/(?:x|(build))\/(.*)$/is.exec(path);
   if (custom === null) return { kind: 'unknown', path };
-  const decoded = await decodePayload(decodeText(custom[1] ?? ''), 'scenario');
-  if ('value' in decoded) return { kind: 'custom', document: decoded.value };
-  problems.push(decoded.problem);
+  const decoded = await decodePayload(decodeText(custom[2] ?? ''), 'scenario');
+  if (!('value' in decoded)) problems.push(decoded.problem);
+  else if (custom[1] === undefined) return { kind: 'custom', document: decoded.value };
+  else if (typeof decoded.value === 'string') return { kind: 'build', text: decoded.value };
   return { kind: 'unknown', path };
 }
 

@@ -17,7 +17,7 @@ export function repairLink(text: string): string {
 
 /** Whether a text that was pasted holds a link of ours. */
 export function holdsLink(text: string): boolean {
-  return /^\/[sx]\/./i.test(repairLink(text));
+  return /^\/(?:[sx]|build)\/./i.test(repairLink(text));
 }
 
 /** Soft hyphens, joiners, marks of direction and of byte order, as characters and percent-encoded. */

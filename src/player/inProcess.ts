@@ -32,6 +32,7 @@ const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
   'lesson',
   'missed',
   'timeline',
+  'trace',
   'traceHash',
 ]);
 

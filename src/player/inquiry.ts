@@ -42,6 +42,7 @@ type Own =
   | 'scene'
   | 'scenery'
   | 'snapshot'
+  | 'trace'
   | 'traceHash'
   | 'way';
 export type Inquiry = Own | keyof Questions;
@@ -86,6 +87,9 @@ function momentOf(place: Place, { beside }: Elsewhere): Moment {
   const step = history.stepAt(at);
   return { history, world: history.worldAt(step), at, step };
 }
+
+/** Characters. */
+const TRACE_PORTION = 1_000_000;
 
 const inquiries: {
   readonly [Q in Own]: (
@@ -146,6 +150,12 @@ const inquiries: {
       hasher.add(slice);
     }
     return { fingerprint: hasher.digest().slice(0, 8) };
+  },
+  trace({ history }, { from }) {
+    let [lines, next] = ['', from];
+    for (; next < history.length && lines.length < TRACE_PORTION; next += 1)
+      lines += `${canonicalJson(history.event(next))}\n`;
+    return { lines, next, events: history.length };
   },
   traceHash({ history }) {
     const hasher = lineHasher();

@@ -304,6 +304,11 @@ export interface Queries extends OfComponents {
     ask: { entity: string };
     answer: { value: unknown; context: unknown } | null;
   };
+  /** A portion of the trace, as `npm run sim -- --trace` writes it; `next` = where the next one begins. */
+  trace: {
+    ask: { from: number };
+    answer: { lines: string; next: number; events: number };
+  };
   traceHash: {
     ask: Record<never, never>;
     answer: { hash: string; events: number };

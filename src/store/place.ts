@@ -12,11 +12,13 @@ export const PENDING = {
   title: { en: 'Why is my pod Pending?', ko: '내 파드는 왜 Pending일까요?' },
 } as const;
 
+export const BUILDER = { link: '#/build', title: { en: 'Build a cluster', ko: '클러스터 만들기' } } as const;
+
 export type Place =
   /** The link has not been read yet. */
   | { readonly page: 'opening' }
   | { readonly page: 'gallery'; readonly notice: Notice | null }
-  | { readonly page: 'pending'; readonly notice: Notice | null }
+  | { readonly page: 'pending' | 'build'; readonly notice: Notice | null }
   | {
       readonly page: 'stage';
       readonly route: StageRoute;

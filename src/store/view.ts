@@ -26,10 +26,11 @@ export interface View {
   readonly inspectorOpen: boolean | null;
   readonly keysOpen: boolean;
   readonly paletteOpen: boolean;
-  readonly shareOpen: boolean;
+  /** A kind of file = it opens where that can be taken along. */
+  readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl';
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
-  /** A dump or a scheduler's message on its way to the tool that explains it. */
+  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario on its way to the builder. */
   readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
   readonly source: string;

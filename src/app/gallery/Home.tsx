@@ -1,6 +1,6 @@
 import './home.css';
 import { useEffect, useState } from 'react';
-import { PENDING } from '../../store/place';
+import { BUILDER, PENDING } from '../../store/place';
 import { changeView } from '../../store/store';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -129,6 +129,9 @@ function Jumps({
       <span>{say('jump.label')}</span>
       <a className="btn" href={PENDING.link}>
         {PENDING.title[lang]}
+      </a>
+      <a className="btn" href={BUILDER.link}>
+        {BUILDER.title[lang]}
       </a>
       <Menu
         label={say('jump.examples')}

@@ -3,12 +3,13 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { encode } from 'uqr';
 import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
-import { later } from '../../ui/later';
+import { part } from '../../ui/later';
 import { printNumber, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
 import { Modal } from '../shell/Modal';
+import { fileOfRun, fork } from './runAsFile';
 import {
   hasChanges,
   isLocal,
@@ -20,7 +21,9 @@ import {
 } from './sharedLink';
 import { texts, type What } from './texts';
 
-const whats: readonly What[] = ['moment', 'run', 'file'];
+const whats: readonly What[] = ['moment', 'run', 'file', 'along'];
+
+const TakeAlong = part(() => import('./TakeAlong'));
 
 /** Passing on what is on the stage: as a link of this moment, of the whole run, or as a file. */
 export default function ShareDialog() {
@@ -52,7 +55,8 @@ export default function ShareDialog() {
 function Forms({ link }: { readonly link: Link }) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const own = useOrreryState(({ place }) => place.page === 'lesson') ? words.inLesson : null;
-  const [what, setWhat] = useState<What>('moment');
+  const isForFiles = useOrreryState(({ view }) => typeof view.shareOpen === 'string');
+  const [what, setWhat] = useState<What>(isForFiles ? 'along' : 'moment');
   const ref = useRef<HTMLDivElement>(null);
   // L and Enter copy the link.
   useEffect(() => ref.current?.querySelector<HTMLElement>('.buttons .primary')?.focus(), []);
@@ -73,7 +77,7 @@ function Forms({ link }: { readonly link: Link }) {
         ))}
       </fieldset>
       <p className="look share-about">{own?.about[what] ?? words.about[what]}</p>
-      {what === 'file' ? (
+      {what === 'along' ? <TakeAlong /> : what === 'file' ? (
         <FileBody />
       ) : (
         <LinkBody link={link} what={what} onFile={() => setWhat('file')} />
@@ -81,8 +85,6 @@ function Forms({ link }: { readonly link: Link }) {
     </div>
   );
 }
-
-const writer = later(() => import('../../scenario/savedFile'));
 
 /** The scenario as a document, with what was done in the branch on the stage. */
 function FileBody() {
@@ -96,17 +98,7 @@ function FileBody() {
   const name = `${id}.yaml`;
 
   async function download(): Promise<void> {
-    const { place, run } = store.getState();
-    if (!('route' in place) || run === null) return;
-    const { route } = place;
-    const source =
-      route.kind === 'scenario' ? await library.text(route.id) : (route.document as object);
-    if (source === null) throw new Error(`there is no scenario ${id}`);
-    const { withActions } = await writer();
-    const actions = changes ? run.input.actions : [];
-    const { seed } = run.input;
-    const text = withActions(source, { seed, actions, comment: words.comment(actions.length) });
-    save(name, text, 'application/yaml');
+    save(name, await fileOfRun(store, library, changes), 'application/yaml');
   }
 
   return (
@@ -140,6 +132,13 @@ function FileBody() {
           }}
         >
           {words.download}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => void fork(store, library, changes).catch(() => setSaid(words.fileFailed))}
+        >
+          {words.fork}
         </button>
       </p>
       <p className="look" role="status">

@@ -274,8 +274,8 @@ function runName(input: unknown, { list, current }: Forest): string | null {
 export async function linkOf(state: State): Promise<Link> {
   const { place, run, instant, selection, view } = state;
   const { bookmarks } = state.marks;
-  if (place.page === 'pending') return { route: { kind: 'pending' }, view: {} };
-  if (run === null || place.page === 'gallery' || place.page === 'opening')
+  if (place.page === 'pending' || place.page === 'build') return { route: { kind: place.page }, view: {} };
+  if (run === null || !('route' in place))
     return { route: { kind: 'gallery' }, view: {} };
   const { scenario, seed } = run.input;
   const always = {

@@ -42,6 +42,10 @@ export async function resolve(
       return gallery(notice, view);
     case 'pending':
       return { place: { page: 'pending', notice }, view: asked(view), opening: null };
+    case 'build': {
+      const handed = route.text !== undefined && { handed: { name: '', text: route.text } };
+      return { place: { page: 'build', notice }, view: { ...asked(view), ...handed }, opening: null };
+    }
     case 'unknown':
       return gallery(notice ?? missing(route.path, await library.list()), view);
     case 'live':

@@ -1,7 +1,7 @@
 import type { Lang } from '../../store/view';
 import type { Reach } from './sharedLink';
 
-export type What = 'moment' | 'run' | 'file';
+export type What = 'moment' | 'run' | 'file' | 'along';
 
 interface ShareTexts {
   readonly button: string;
@@ -39,17 +39,26 @@ interface ShareTexts {
   /** At the head of the file. */
   readonly comment: (count: number) => string;
   readonly close: string;
+  readonly fork: string;
+  readonly along: Readonly<
+    Record<'picture' | 'beside' | 'numbers' | 'trace' | 'twins' | 'changed', string>
+  > & {
+    readonly table: (number: number) => string;
+    readonly making: (name: string) => string;
+    readonly progress: (done: string, all: string) => string;
+  };
 }
 
 const en: ShareTexts = {
   button: 'Share',
   title: 'Share',
   what: 'What is shared',
-  whats: { moment: 'This moment', run: 'Whole run', file: 'Scenario file' },
+  whats: { moment: 'This moment', run: 'Whole run', file: 'Scenario file', along: 'Picture, data' },
   about: {
     moment: 'Opens paused at this moment and proves that the replay is the same.',
     run: 'Opens the same run at its first picture.',
     file: 'A document of its own that gives the same run without the page.',
+ along: 'Pictures and tables as they stand now, and every event of the whole run.',
   },
   inLesson: {
     whats: { moment: 'This step', run: 'Whole lesson' },
@@ -90,17 +99,30 @@ const en: ShareTexts = {
       ? ' Saved from Orrery.'
       : ` Saved from Orrery with ${count === 1 ? '1 action' : `${count} actions`} of the viewer at the end of the timeline.\n What was expected of the untouched run is left out.`,
   close: 'Close',
+  fork: 'Fork this in the builder',
+  along: {
+    picture: 'The picture',
+    beside: 'branch beside',
+    numbers: 'The numbers behind it',
+    trace: 'Trace: one event a line',
+    twins: 'show panels as tables, to take those',
+    changed: 'The run has changed meanwhile.',
+    table: (number) => `Table ${number}`,
+    making: (name) => `Making ${name}…`,
+    progress: (done, all) => `${done} of ${all} events…`,
+  },
 };
 
 const ko: ShareTexts = {
   button: '공유',
   title: '공유',
   what: '공유할 것',
-  whats: { moment: '이 순간', run: '전체 실행', file: '시나리오 파일' },
+  whats: { moment: '이 순간', run: '전체 실행', file: '시나리오 파일', along: '그림·데이터' },
   about: {
     moment: '이 순간에 멈춘 채로 열리고, 같은 실행인지 스스로 확인해요.',
     run: '같은 실행이 첫 장면에서 열려요.',
     file: '이 페이지 없이도 같은 실행을 만드는 문서예요.',
+ along: '지금 보이는 그림과 표, 그리고 실행 전체의 이벤트를 파일로 받아요.',
   },
   inLesson: {
     whats: { moment: '이 단계', run: '레슨 전체' },
@@ -141,6 +163,18 @@ const ko: ShareTexts = {
       ? ' Orrery에서 저장했어요.'
       : ` Orrery에서 저장했어요. 본 사람이 한 일 ${count}건이 타임라인 끝에 있어요.\n 손대지 않은 실행에 대한 기대(expect)는 뺐어요.`,
   close: '닫기',
+  fork: '빌더로 가져가 고치기',
+  along: {
+    picture: '그림',
+    beside: '옆 갈래',
+    numbers: '그림 뒤의 숫자',
+    trace: '트레이스: 한 줄에 이벤트 하나',
+    twins: '패널을 표로 바꿔서 받기',
+    changed: '그사이 실행이 바뀌었어요.',
+    table: (number) => `표 ${number}`,
+    making: (name) => `${name} 파일을 만들고 있어요…`,
+    progress: (done, all) => `이벤트 ${all}개 중 ${done}개…`,
+  },
 };
 
 export const texts: Readonly<Record<Lang, ShareTexts>> = { en, ko };

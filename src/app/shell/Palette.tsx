@@ -24,12 +24,13 @@ import { type Example, texts } from './paletteTexts';
  * that writes style elements, which our policy refuses.
  */
 export default function PaletteDialog(props: { readonly onCommand: (command: Command) => void }) {
-  const { store, session, address } = useOrrery();
+  const { store, session, address, library } = useOrrery();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const hands: Hands = {
     store,
     session,
     address,
+    library,
     command: props.onCommand,
     pick(selection) {
       select(store, selection);

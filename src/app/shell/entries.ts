@@ -22,6 +22,7 @@ import { shownChain } from '../inspector/walking';
 import { placeOf } from '../lesson/segments';
 import { type Entry, same, search } from './entry';
 import { type Command, capsOf } from './keymap';
+import { makingEntries } from './makingEntries';
 import { deedEntries } from './paletteDeeds';
 import { type Example, texts } from './paletteTexts';
 import { typedEntries } from './typed';
@@ -34,6 +35,7 @@ export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): r
   const scenarios = scenarioEntries(catalogue, current);
   const tools = [
     ...(place.page === 'pending' ? [] : [pendingEntry]),
+    ...makingEntries(state),
     ...boardEntries(state, catalogue),
     ...sightEntries(catalogue),
   ];

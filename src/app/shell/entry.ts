@@ -2,6 +2,7 @@ import { disassemble, getChoseong } from 'es-hangul';
 import type { Bilingual } from '../../scenario/types';
 import type { Selection } from '../../store/selection';
 import type { Store } from '../../store/store';
+import type { Library } from '../gallery/library';
 import type { Session } from '../playback/session';
 import type { Address } from '../sharing/address';
 import type { Command } from './keymap';
@@ -39,6 +40,7 @@ export interface Hands {
   readonly store: Store;
   readonly session: Session;
   readonly address: Address;
+  readonly library: Library;
   readonly command: (command: Command) => void;
   /** Selects something and shows what is known about it. */
   readonly pick: (selection: Selection) => void;

@@ -62,7 +62,8 @@ function Latency({ instant, size, variant, side }: PanelProps) {
         <span className="label">{texts.title}</span>
         <button
           type="button"
-          aria-pressed={tableView}
+          data-turns-table
+ aria-pressed={tableView}
           onClick={() => changeView(store, { tableView: !tableView })}
         >
           {tableView ? texts.drawing : texts.table}

@@ -38,7 +38,8 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
           <button
             type="button"
             className="tool"
-            aria-pressed={tableView}
+            data-turns-table
+ aria-pressed={tableView}
             onClick={() => changeView(store, { tableView: !tableView })}
           >
             {tableView ? texts.drawing : texts.table}

@@ -296,7 +296,8 @@ function Browser(props: BrowserProps) {
         <button
           type="button"
           className="etcd-tool"
-          aria-pressed={tableView}
+          data-turns-table
+ aria-pressed={tableView}
           onClick={() => props.onTableView(!tableView)}
         >
           {tableView ? texts.drawing : texts.table}

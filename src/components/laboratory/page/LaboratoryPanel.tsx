@@ -162,7 +162,8 @@ export function CapPanel(props: CapPanelProps) {
         <button
           type="button"
           className="cap-tool"
-          aria-pressed={tableView}
+          data-turns-table
+ aria-pressed={tableView}
           onClick={() => props.onTableView(!tableView)}
         >
           {tableView ? texts.drawing : texts.table}

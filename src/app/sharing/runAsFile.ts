@@ -1,0 +1,39 @@
+import { BUILDER } from '../../store/place';
+import { changeView, type Store } from '../../store/store';
+import { later } from '../../ui/later';
+import type { Library } from '../gallery/library';
+import { texts } from './texts';
+
+const writer = later(() => import('../../scenario/savedFile'));
+const reader = later(() => import('../../scenario/yaml'));
+
+/** The scenario on the stage as a document; `withChanges` = with what was done in its branch. */
+export async function fileOfRun(store: Store, library: Library, withChanges: boolean): Promise<string> {
+  const { place, run, view } = store.getState();
+  if (!('route' in place) || run === null) throw new Error('there is no run');
+  const { route } = place;
+  const source =
+    route.kind === 'scenario'
+      ? await library.text(route.id)
+      : await asWritten(route.document as object, view.source);
+  if (source === null) throw new Error(`there is no scenario ${run.input.scenario.id}`);
+  const { withActions } = await writer();
+  const actions = withChanges ? run.input.actions : [];
+  const comment = texts[view.lang].comment(actions.length);
+  return withActions(source, { seed: run.input.seed, actions, comment });
+}
+
+/** A link has no comments; the text that it was made from has, if that is still here. */
+async function asWritten(document: object, text: string): Promise<string | object> {
+  if (text === '') return document;
+  const parsed = (await reader()).parseScenario(text);
+  const isSame = 'document' in parsed && JSON.stringify(parsed.document) === JSON.stringify(document);
+  return isSame ? text : document;
+}
+
+/** The same document as a new draft in the builder. */
+export async function fork(store: Store, library: Library, withChanges: boolean): Promise<void> {
+  const text = await fileOfRun(store, library, withChanges);
+  changeView(store, { handed: { name: '', text } });
+  window.location.hash = BUILDER.link;
+}

@@ -1,0 +1,401 @@
+/**
+ * What stands on the page as an SVG that needs nothing of it: every look is written at its mark, the words and boxes
+ * around the drawings become marks too, and the slices of the typefaces that it uses lie in the file.
+ */
+
+export interface Still {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** What is collected on the way. */
+interface Sheet {
+  readonly origin: DOMRect;
+  /** Patterns, markers and clips. The page's names for them differ from visit to visit, so they are counted. */
+  readonly defs: string[];
+  readonly names: Map<string, string>;
+  /** The letters that are written, by the list of typefaces that they ask for. */
+  readonly letters: Map<string, string>;
+}
+
+type Looks = Readonly<Record<string, string>>;
+
+/** With what each is when nobody says it. A mark says only where it differs from the one around it. */
+const INHERITED: Looks = {
+  fill: 'rgb(0, 0, 0)',
+  'fill-opacity': '1',
+  'fill-rule': 'nonzero',
+  stroke: 'none',
+  'stroke-width': '1px',
+  'stroke-opacity': '1',
+  'stroke-dasharray': 'none',
+  'stroke-dashoffset': '0px',
+  'stroke-linecap': 'butt',
+  'stroke-linejoin': 'miter',
+  'marker-start': 'none',
+  'marker-end': 'none',
+  'paint-order': 'normal',
+  'shape-rendering': 'auto',
+  visibility: 'visible',
+  'font-family': '',
+  'font-size': '',
+  'font-weight': '400',
+  'font-style': 'normal',
+  'letter-spacing': 'normal',
+  'text-anchor': 'start',
+  'dominant-baseline': 'auto',
+};
+const OWN: Looks = {
+  opacity: '1',
+  'clip-path': 'none',
+  mask: 'none',
+  filter: 'none',
+  'vector-effect': 'none',
+  'stop-color': 'rgb(0, 0, 0)',
+  'stop-opacity': '1',
+};
+/** These have no attribute. */
+const OF_WORDS: Looks = {
+  'font-variant-numeric': 'normal',
+  'font-variant-ligatures': 'normal',
+  'text-decoration-line': 'none',
+  'text-transform': 'none',
+  'white-space': 'normal',
+};
+const GEOMETRY =
+  /^(?:[xy][12]?|[cdr][xy]|r|d|width|height|points|offset|transform|viewBox|orient|ref[XY]|textLength|lengthAdjust|pathLength|preserveAspectRatio|\w+Units|(?:pattern|gradient)Transform|marker(?:Width|Height))$/;
+const MARGIN = 16;
+
+export async function stillOf(part: Element, title: string): Promise<Still> {
+  await document.fonts.ready;
+  const origin = part.getBoundingClientRect();
+  const sheet: Sheet = { origin, defs: [], names: new Map(), letters: new Map() };
+  const body = [...part.children].map((child) => painted(child, sheet)).join('');
+  // A drawing's ground reaches to its edges; words need paper around them.
+  const margin = part.matches('.picture') ? 0 : MARGIN;
+  const isScrolled = getComputedStyle(part).overflowY !== 'visible';
+  const width = Math.ceil(origin.width) + 2 * margin;
+  const height = Math.ceil(isScrolled ? origin.height : lowest(part) - origin.top) + 2 * margin;
+  const paper = { x: -margin, y: -margin, width, height };
+  const head = {
+    xmlns: 'http://www.w3.org/2000/svg',
+    width,
+    height,
+    viewBox: Object.values(paper).join(' '),
+    'text-rendering': 'geometricPrecision',
+  };
+  const inside = [
+    tag('title', {}, escaped(title)),
+    tag('rect', { ...paper, fill: getComputedStyle(document.body).backgroundColor }),
+    body,
+    tag('defs', {}, sheet.defs.join('')),
+    tag('style', {}, escaped(await typefaces(sheet.letters))),
+  ];
+  return { svg: `${tag('svg', head, `\n${inside.join('\n')}\n`)}\n`, width, height };
+}
+
+function lowest(part: Element): number {
+  const { top, bottom } = part.getBoundingClientRect();
+  return Math.max(bottom, part.matches('.picture') ? 0 : top + part.scrollHeight);
+}
+
+/** Browsers refuse a canvas with a longer side. */
+const LONGEST_SIDE = 16_000;
+
+/** Twice as fine as the page, so that it stays sharp on a slide. */
+export async function pngOf({ svg, width, height }: Still): Promise<Blob> {
+  const image = new Image();
+  image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+  await image.decode().finally(() => URL.revokeObjectURL(image.src));
+  const scale = Math.min(2, LONGEST_SIDE / Math.max(width, height));
+  const canvas = document.createElement('canvas');
+  canvas.width = width * scale;
+  canvas.height = height * scale;
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
+  if (png === null) throw new Error('the browser made no PNG');
+  return png;
+}
+
+/** An element of the page with all that is in it, where it stands. */
+function painted(element: Element, sheet: Sheet): string {
+  const style = getComputedStyle(element);
+  // What is there for screen readers is cut away completely.
+  if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)') return '';
+  const box = placed(element.getBoundingClientRect(), sheet);
+  const isSeen = style.visibility === 'visible';
+  const inside = contentOf(element, style, box, sheet);
+  const isCut = style.overflow !== 'visible' && style.display !== 'inline' && inside !== '';
+  const all =
+    (isSeen ? [...element.getClientRects()].map((one) => frame(style, placed(one, sheet))) : []).join(
+      '',
+    ) + (isCut ? tag('g', { 'clip-path': clip(box, sheet) }, inside) : inside);
+  return style.opacity === '1' || all === '' ? all : tag('g', { opacity: style.opacity }, all);
+}
+
+function contentOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet: Sheet): string {
+  if (element instanceof SVGSVGElement) return `${mark(element, INHERITED, sheet)}\n`;
+  if (element instanceof HTMLCanvasElement) return tag('image', { ...box, href: element.toDataURL() });
+  if (element.matches('input, select, textarea')) return field(element, style, box, sheet);
+  const isFolded = element instanceof HTMLDetailsElement && !element.open;
+  const nodes = isFolded ? [...element.querySelectorAll(':scope > summary')] : [...element.childNodes];
+  return nodes
+    .map((node) => {
+      if (node instanceof Element) return painted(node, sheet);
+      return node instanceof Text && style.visibility === 'visible' ? lines(node, style, sheet) : '';
+    })
+    .join('');
+}
+
+type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
+
+function placed({ x, y, width, height }: DOMRect, { origin }: Sheet): Box {
+  return { x: x - origin.x, y: y - origin.y, width, height };
+}
+
+function clip(box: Box, { defs }: Sheet): string {
+  const id = `d${defs.length}`;
+  defs.push(tag('clipPath', { id }, tag('rect', box)));
+  return `url(#${id})`;
+}
+
+/** Its ground and its borders. */
+function frame(style: CSSStyleDeclaration, box: Box): string {
+  const { x, y, width, height } = box;
+  const radius = style.borderTopLeftRadius;
+  const rx = Math.min(width / 2, height / 2, radius.endsWith('%') ? width : Number.parseFloat(radius));
+  const fill = colour(style.backgroundColor);
+  const ground = isClear(fill) ? '' : tag('rect', { ...box, rx, fill });
+  const pens = ['top', 'right', 'bottom', 'left'].map((side) => {
+    const read = (what: string) => style.getPropertyValue(`border-${side}-${what}`);
+    const thick = Number.parseFloat(read('width'));
+    const dashes = { dashed: `${3 * thick} ${2 * thick}`, dotted: `${thick}` }[read('style')];
+    return { stroke: colour(read('color')), 'stroke-width': thick, 'stroke-dasharray': dashes };
+  });
+  const [top = 0, right = 0, bottom = 0, left = 0] = pens.map((pen) => pen['stroke-width'] / 2);
+  if (top > 0 && new Set(pens.map((pen) => JSON.stringify(pen))).size === 1) {
+    const inner = { x: x + top, y: y + top, width: width - 2 * top, height: height - 2 * top };
+    return ground + tag('rect', { ...inner, rx, fill: 'none', ...pens[0] });
+  }
+  const sides = [
+    { x1: x, x2: x + width, y1: y + top, y2: y + top },
+    { x1: x + width - right, x2: x + width - right, y1: y, y2: y + height },
+    { x1: x, x2: x + width, y1: y + height - bottom, y2: y + height - bottom },
+    { x1: x + left, x2: x + left, y1: y, y2: y + height },
+  ];
+  const drawn = pens.map((pen, i) =>
+    pen['stroke-width'] > 0 && !isClear(pen.stroke) ? tag('line', { ...sides[i], ...pen }) : '',
+  );
+  return ground + drawn.join('');
+}
+
+/** A field says what is in it. */
+function field(element: Element, style: CSSStyleDeclaration, box: Box, sheet: Sheet): string {
+  const { type, value, checked } = element as HTMLInputElement;
+  if (type === 'range') return '';
+  const chosen = element instanceof HTMLSelectElement ? element.selectedOptions[0]?.text : value;
+  if (type === 'checkbox' || type === 'radio') return words(checked ? '☑' : '☐', box, style, sheet);
+  const x = box.x + Number.parseFloat(style.paddingLeft);
+  return words(chosen ?? '', { ...box, x }, style, sheet);
+}
+
+/** A text as the browser has broken it into lines. */
+function lines(node: Text, style: CSSStyleDeclaration, sheet: Sheet): string {
+  if (node.data.trim() === '') return '';
+  const range = document.createRange();
+  const found: { text: string; box: DOMRect }[] = [];
+  for (const { 0: letter, index } of node.data.matchAll(/./gu)) {
+    range.setStart(node, index);
+    range.setEnd(node, index + letter.length);
+    const box = [...range.getClientRects()].findLast(({ width }) => width > 0);
+    const last = found.at(-1);
+    if (box === undefined) continue;
+    if (last !== undefined && Math.abs(last.box.y - box.y) < box.height / 2) last.text += letter;
+    else found.push({ text: letter, box });
+  }
+  return found.map(({ text, box }) => words(text, placed(box, sheet), style, sheet)).join('');
+}
+
+function words(text: string, { x, y, height }: Box, style: CSSStyleDeclaration, sheet: Sheet) {
+  note(text, style, sheet);
+  const fonts = Object.entries(INHERITED).filter(([name]) => /^(?:font|letter)/.test(name));
+  const looks = {
+    x,
+    y: y + height / 2,
+    'dominant-baseline': 'central',
+    fill: colour(style.color),
+    ...differing(style, Object.fromEntries(fonts)),
+    style: inline({ ...differing(style, OF_WORDS), 'white-space': 'pre' }),
+  };
+  return `${tag('text', looks, escaped(text))}\n`;
+}
+
+/** A mark of a drawing. `around` = the looks that it would have if it said nothing. */
+function mark(element: Element, around: Looks, sheet: Sheet, id?: string): string {
+  const style = getComputedStyle(element);
+  // Whatever is only referred to is written when somebody does.
+  const isHidden = style.display === 'none' || element.matches(REFERRED_TO);
+  if (!(element instanceof SVGElement) || (isHidden && id === undefined)) return '';
+  if (element instanceof SVGForeignObjectElement) return '';
+  const geometry = [...element.attributes].filter(({ name }) => GEOMETRY.test(name));
+  const said = differing(style, around);
+  const looks = Object.entries({ ...said, ...differing(style, OWN) }).map(([name, value]) => [
+    name,
+    value.replace(/url\("[^#]*#(.+?)"\)/, (_, to: string) => `url(#${referred(to, sheet)})`),
+  ]);
+  const isWords = element instanceof SVGTextContentElement;
+  const own = { ...around, ...said };
+  const inside = [...element.childNodes].map((node) => {
+    if (node instanceof Element) return mark(node, own, sheet);
+    if (!isWords || !(node instanceof Text)) return '';
+    note(node.data, style, sheet);
+    return escaped(node.data);
+  });
+  const isDrawing = element instanceof SVGSVGElement && element.ownerSVGElement === null;
+  const attributes = {
+    id,
+    ...(!isDrawing && Object.fromEntries(geometry.map(({ name, value }) => [name, value]))),
+    ...Object.fromEntries(looks),
+    // Sheets of style round corners and move marks as well.
+    ...(element instanceof SVGRectElement && differing(style, { rx: 'auto', ry: 'auto' })),
+    ...(element instanceof SVGCircleElement && differing(style, { r: '0px' })),
+    ...(element instanceof SVGMarkerElement && { overflow: style.overflow }),
+    ...(isDrawing && { opacity: undefined }),
+    ...moved(element, style, sheet),
+    ...(isWords && { style: inline(differing(style, OF_WORDS)) || undefined }),
+  };
+  return tag(isDrawing ? 'g' : element.localName, attributes, inside.join(''));
+}
+
+const REFERRED_TO =
+  'defs, pattern, marker, clipPath, mask, linearGradient, radialGradient, title, desc, style';
+
+function moved(element: SVGElement, style: CSSStyleDeclaration, { origin }: Sheet): Looks {
+  if (!(element instanceof SVGGraphicsElement) || element.closest(REFERRED_TO) !== null) return {};
+  const { parentElement: parent } = element;
+  const isInside = parent instanceof SVGGraphicsElement;
+  const moves = [style.transform, style.translate, style.scale, style.rotate];
+  if (isInside && moves.every((one) => one === 'none')) return {};
+  const from = isInside ? parent.getScreenCTM() : new DOMMatrix().translate(origin.x, origin.y);
+  const to = element.getScreenCTM();
+  if (from === null || to === null) return {};
+  const { a, b, c, d, e, f } = DOMMatrix.fromMatrix(from).inverse().multiply(DOMMatrix.fromMatrix(to));
+  return { transform: `matrix(${[a, b, c, d, e, f].map((one) => +one.toFixed(4)).join(' ')})` };
+}
+
+function referred(id: string, sheet: Sheet): string {
+  const known = sheet.names.get(id);
+  if (known !== undefined) return known;
+  const place = sheet.defs.push('') - 1;
+  const name = `d${place}`;
+  sheet.names.set(id, name);
+  const element = document.getElementById(id);
+  if (element !== null) sheet.defs[place] = mark(element, INHERITED, sheet, name);
+  return name;
+}
+
+function differing(style: CSSStyleDeclaration, from: Looks): Looks {
+  return Object.fromEntries(
+    Object.entries(from).flatMap(([name, usual]) => {
+      const value = colour(style.getPropertyValue(name));
+      return value === usual || value === '' ? [] : [[name, value]];
+    }),
+  );
+}
+
+const mixed = new Map<string, string>();
+
+/** Mixed colours are computed in spaces that only browsers read. */
+function colour(value: string): string {
+  if (!/^(?:color|(?:ok)?l(?:ab|ch))\(/.test(value)) return value;
+  const known = mixed.get(value);
+  const pen = known === undefined ? new OffscreenCanvas(1, 1).getContext('2d') : null;
+  if (pen === null) return known ?? value;
+  const [, alpha = '1'] = /\/ ([\d.]+)\)$/.exec(value) ?? [];
+  pen.fillStyle = value.replace(/ \/ [\d.]+\)$/, ')');
+  pen.fillRect(0, 0, 1, 1);
+  const plain = `rgba(${pen.getImageData(0, 0, 1, 1).data.slice(0, 3).join(', ')}, ${alpha})`;
+  mixed.set(value, plain);
+  return plain;
+}
+
+function isClear(value: string): boolean {
+  return /^rgba\(.*, 0\)$/.test(value);
+}
+
+function note(text: string, { fontFamily }: CSSStyleDeclaration, { letters }: Sheet): void {
+  letters.set(fontFamily, (letters.get(fontFamily) ?? '') + text);
+}
+
+/** The slices in which its letters lie. One that cannot be fetched fails the file: it would look otherwise. */
+async function typefaces(letters: Sheet['letters']): Promise<string> {
+  const faces = [...document.styleSheets]
+    .flatMap((one) => [...one.cssRules])
+    .filter((rule) => rule instanceof CSSFontFaceRule);
+  const used = new Set<CSSFontFaceRule>();
+  for (const [families, text] of letters) {
+    // Of two slices that have a letter, the later one is taken.
+    const offered = families
+      .split(',')
+      .flatMap((family) =>
+        faces.filter(({ style }) => bare(style.fontFamily) === bare(family)).reverse(),
+      );
+    for (const letter of new Set(text)) {
+      const face = offered.find((one) => has(one, letter.codePointAt(0) ?? 0));
+      if (face !== undefined) used.add(face);
+    }
+  }
+  const rules = faces.filter((face) => used.has(face)).map(embedded);
+  return (await Promise.all(rules)).join('\n');
+}
+
+function bare(family: string): string {
+  return family.replace(/["']/g, '').trim();
+}
+
+function has({ style }: CSSFontFaceRule, code: number): boolean {
+  return [...style.getPropertyValue('unicode-range').matchAll(/U\+(\w+)(?:-(\w+))?/gi)].some(
+    ([, from = '', to = from]) =>
+      code >= Number.parseInt(from, 16) && code <= Number.parseInt(to, 16),
+  );
+}
+
+async function embedded({ style, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
+  const [, address = ''] = /url\("?([^")]+)/.exec(style.getPropertyValue('src')) ?? [];
+  const answer = await fetch(new URL(address, parentStyleSheet?.href ?? document.baseURI));
+  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
+  const bytes = new Uint8Array(await answer.arrayBuffer());
+  const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  const said = differing(style, { 'font-family': '', 'font-weight': '', 'unicode-range': '' });
+  return `@font-face{${inline({ ...said, src: `url(data:font/woff2;base64,${data})` })}}`;
+}
+
+function inline(looks: Looks): string {
+  return Object.entries(looks)
+    .map(([name, value]) => `${name}:${value}`)
+    .join(';');
+}
+
+/** Written as text: the page's policy would complain of a style in any document that it makes. */
+function tag(
+  name: string,
+  attributes: Readonly<Record<string, string | number | undefined>>,
+  inside = '',
+): string {
+  const said = Object.entries(attributes).map(([key, value]) => {
+    if (value === undefined) return '';
+    const text = typeof value === 'number' ? `${+value.toFixed(2)}` : escaped(value);
+    return ` ${key}="${text.replaceAll('"', "'")}"`;
+  });
+  return `<${name}${said.join('')}${inside === '' ? '/>' : `>${inside}</${name}>`}`;
+}
+
+function escaped(text: string): string {
+  // XML has no way to write most control characters.
+  return text
+    .replace(/[^\P{Cc}\n\t]/gu, '')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
+}

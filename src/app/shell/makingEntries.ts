@@ -1,0 +1,43 @@
+import { BUILDER } from '../../store/place';
+import { changeView, type State } from '../../store/store';
+import { fork } from '../sharing/runAsFile';
+import type { Entry } from './entry';
+
+/** What the palette offers to those who make something of their own: the builder, and files of what is on the stage. */
+export function makingEntries({ place, run }: State): Entry[] {
+  return [...(place.page === 'build' ? [] : [build]), ...(run === null ? [] : [forkThis, ...files])];
+}
+
+const build: Entry = {
+  id: 'build',
+  group: 'commands',
+  title: BUILDER.title,
+  words: 'builder new scenario drafts yaml 빌더 새 시나리오 초안',
+  run: ({ follow }) => follow(BUILDER.link),
+};
+
+const forkThis: Entry = {
+  id: 'fork',
+  group: 'commands',
+  title: { en: 'Fork this in the builder', ko: '빌더로 가져가 고치기' },
+  words: 'edit copy scenario yaml 포크 복사 편집 시나리오',
+  // The dialog has the same button, and a place to say what went wrong.
+  run: ({ store, library }) =>
+    void fork(store, library, true).catch(() => changeView(store, { shareOpen: true })),
+};
+
+const files = (
+  [
+    ['svg', { en: 'Save a picture: SVG, PNG…', ko: '그림 저장: SVG, PNG…' }],
+    ['csv', { en: 'Save a table: CSV…', ko: '표 저장: CSV…' }],
+    ['jsonl', { en: 'Save the trace: JSONL…', ko: '트레이스 저장: JSONL…' }],
+  ] as const
+).map(
+  ([kind, title]): Entry => ({
+    id: `save/${kind}`,
+    group: 'commands',
+    title,
+    words: 'export download 내보내기 내려받기 다운로드',
+    run: ({ store }) => changeView(store, { shareOpen: kind }),
+  }),
+);
