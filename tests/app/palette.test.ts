@@ -22,11 +22,12 @@ const unreachable = (what: string) => () => {
   throw new Error(`${what} is not for this entry`);
 };
 
-function handsOf({ store, session, address }: TestStage, more: Partial<Hands> = {}): Hands {
+function handsOf({ store, session, address, library }: TestStage, more: Partial<Hands> = {}): Hands {
   return {
     store,
     session,
     address,
+    library,
     command: unreachable('a command'),
     pick: (selection) => select(store, selection),
     follow: unreachable('a link'),

@@ -77,7 +77,9 @@ function Forms({ link }: { readonly link: Link }) {
         ))}
       </fieldset>
       <p className="look share-about">{own?.about[what] ?? words.about[what]}</p>
-      {what === 'along' ? <TakeAlong /> : what === 'file' ? (
+      {what === 'along' ? (
+        <TakeAlong />
+      ) : what === 'file' ? (
         <FileBody />
       ) : (
         <LinkBody link={link} what={what} onFile={() => setWhat('file')} />

@@ -118,7 +118,9 @@ function useStage(lang: Lang): { readonly wares: readonly Ware[]; readonly hasTw
     if (stage !== null) observer.observe(stage, { childList: true, subtree: true });
     return () => observer.disconnect();
   }, []);
-  const parts = [...document.querySelectorAll<HTMLElement>('.panel-space, .lesson-stage > .picture')];
+  const parts = [
+    ...document.querySelectorAll<HTMLElement>('.panel-space, .lesson-stage > .picture'),
+  ];
   return {
     wares: parts.flatMap((part) => waresOf(part, lang)),
     hasTwins: document.querySelector('[data-turns-table]') !== null,

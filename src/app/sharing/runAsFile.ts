@@ -8,7 +8,11 @@ const writer = later(() => import('../../scenario/savedFile'));
 const reader = later(() => import('../../scenario/yaml'));
 
 /** The scenario on the stage as a document; `withChanges` = with what was done in its branch. */
-export async function fileOfRun(store: Store, library: Library, withChanges: boolean): Promise<string> {
+export async function fileOfRun(
+  store: Store,
+  library: Library,
+  withChanges: boolean,
+): Promise<string> {
   const { place, run, view } = store.getState();
   if (!('route' in place) || run === null) throw new Error('there is no run');
   const { route } = place;
@@ -27,7 +31,8 @@ export async function fileOfRun(store: Store, library: Library, withChanges: boo
 async function asWritten(document: object, text: string): Promise<string | object> {
   if (text === '') return document;
   const parsed = (await reader()).parseScenario(text);
-  const isSame = 'document' in parsed && JSON.stringify(parsed.document) === JSON.stringify(document);
+  const isSame =
+    'document' in parsed && JSON.stringify(parsed.document) === JSON.stringify(document);
   return isSame ? text : document;
 }
 

@@ -122,28 +122,35 @@ export async function pngOf({ svg, width, height }: Still): Promise<Blob> {
 function painted(element: Element, sheet: Sheet): string {
   const style = getComputedStyle(element);
   // What is there for screen readers is cut away completely.
-  if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)') return '';
+  if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)')
+    return '';
   const box = placed(element.getBoundingClientRect(), sheet);
   const isSeen = style.visibility === 'visible';
   const inside = contentOf(element, style, box, sheet);
   const isCut = style.overflow !== 'visible' && style.display !== 'inline' && inside !== '';
   const all =
-    (isSeen ? [...element.getClientRects()].map((one) => frame(style, placed(one, sheet))) : []).join(
-      '',
-    ) + (isCut ? tag('g', { 'clip-path': clip(box, sheet) }, inside) : inside);
+    (isSeen
+      ? [...element.getClientRects()].map((one) => frame(style, placed(one, sheet)))
+      : []
+    ).join('') + (isCut ? tag('g', { 'clip-path': clip(box, sheet) }, inside) : inside);
   return style.opacity === '1' || all === '' ? all : tag('g', { opacity: style.opacity }, all);
 }
 
 function contentOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet: Sheet): string {
   if (element instanceof SVGSVGElement) return `${mark(element, INHERITED, sheet)}\n`;
-  if (element instanceof HTMLCanvasElement) return tag('image', { ...box, href: element.toDataURL() });
+  if (element instanceof HTMLCanvasElement)
+    return tag('image', { ...box, href: element.toDataURL() });
   if (element.matches('input, select, textarea')) return field(element, style, box, sheet);
   const isFolded = element instanceof HTMLDetailsElement && !element.open;
-  const nodes = isFolded ? [...element.querySelectorAll(':scope > summary')] : [...element.childNodes];
+  const nodes = isFolded
+    ? [...element.querySelectorAll(':scope > summary')]
+    : [...element.childNodes];
   return nodes
     .map((node) => {
       if (node instanceof Element) return painted(node, sheet);
-      return node instanceof Text && style.visibility === 'visible' ? lines(node, style, sheet) : '';
+      return node instanceof Text && style.visibility === 'visible'
+        ? lines(node, style, sheet)
+        : '';
     })
     .join('');
 }
@@ -164,7 +171,11 @@ function clip(box: Box, { defs }: Sheet): string {
 function frame(style: CSSStyleDeclaration, box: Box): string {
   const { x, y, width, height } = box;
   const radius = style.borderTopLeftRadius;
-  const rx = Math.min(width / 2, height / 2, radius.endsWith('%') ? width : Number.parseFloat(radius));
+  const rx = Math.min(
+    width / 2,
+    height / 2,
+    radius.endsWith('%') ? width : Number.parseFloat(radius),
+  );
   const fill = colour(style.backgroundColor);
   const ground = isClear(fill) ? '' : tag('rect', { ...box, rx, fill });
   const pens = ['top', 'right', 'bottom', 'left'].map((side) => {
@@ -280,7 +291,9 @@ function moved(element: SVGElement, style: CSSStyleDeclaration, { origin }: Shee
   const from = isInside ? parent.getScreenCTM() : new DOMMatrix().translate(origin.x, origin.y);
   const to = element.getScreenCTM();
   if (from === null || to === null) return {};
-  const { a, b, c, d, e, f } = DOMMatrix.fromMatrix(from).inverse().multiply(DOMMatrix.fromMatrix(to));
+  const { a, b, c, d, e, f } = DOMMatrix.fromMatrix(from)
+    .inverse()
+    .multiply(DOMMatrix.fromMatrix(to));
   return { transform: `matrix(${[a, b, c, d, e, f].map((one) => +one.toFixed(4)).join(' ')})` };
 }
 

@@ -58,7 +58,7 @@ const en: ShareTexts = {
     moment: 'Opens paused at this moment and proves that the replay is the same.',
     run: 'Opens the same run at its first picture.',
     file: 'A document of its own that gives the same run without the page.',
- along: 'Pictures and tables as they stand now, and every event of the whole run.',
+    along: 'Pictures and tables as they stand now, and every event of the whole run.',
   },
   inLesson: {
     whats: { moment: 'This step', run: 'Whole lesson' },
@@ -122,7 +122,7 @@ const ko: ShareTexts = {
     moment: '이 순간에 멈춘 채로 열리고, 같은 실행인지 스스로 확인해요.',
     run: '같은 실행이 첫 장면에서 열려요.',
     file: '이 페이지 없이도 같은 실행을 만드는 문서예요.',
- along: '지금 보이는 그림과 표, 그리고 실행 전체의 이벤트를 파일로 받아요.',
+    along: '지금 보이는 그림과 표, 그리고 실행 전체의 이벤트를 파일로 받아요.',
   },
   inLesson: {
     whats: { moment: '이 단계', run: '레슨 전체' },

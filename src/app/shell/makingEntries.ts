@@ -5,7 +5,10 @@ import type { Entry } from './entry';
 
 /** What the palette offers to those who make something of their own: the builder, and files of what is on the stage. */
 export function makingEntries({ place, run }: State): Entry[] {
-  return [...(place.page === 'build' ? [] : [build]), ...(run === null ? [] : [forkThis, ...files])];
+  return [
+    ...(place.page === 'build' ? [] : [build]),
+    ...(run === null ? [] : [forkThis, ...files]),
+  ];
 }
 
 const build: Entry = {

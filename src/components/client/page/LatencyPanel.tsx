@@ -63,7 +63,7 @@ function Latency({ instant, size, variant, side }: PanelProps) {
         <button
           type="button"
           data-turns-table
- aria-pressed={tableView}
+          aria-pressed={tableView}
           onClick={() => changeView(store, { tableView: !tableView })}
         >
           {tableView ? texts.drawing : texts.table}

@@ -39,7 +39,7 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
             type="button"
             className="tool"
             data-turns-table
- aria-pressed={tableView}
+            aria-pressed={tableView}
             onClick={() => changeView(store, { tableView: !tableView })}
           >
             {tableView ? texts.drawing : texts.table}

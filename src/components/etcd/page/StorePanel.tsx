@@ -297,7 +297,7 @@ function Browser(props: BrowserProps) {
           type="button"
           className="etcd-tool"
           data-turns-table
- aria-pressed={tableView}
+          aria-pressed={tableView}
           onClick={() => props.onTableView(!tableView)}
         >
           {tableView ? texts.drawing : texts.table}

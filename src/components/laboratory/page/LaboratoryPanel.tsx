@@ -163,7 +163,7 @@ export function CapPanel(props: CapPanelProps) {
           type="button"
           className="cap-tool"
           data-turns-table
- aria-pressed={tableView}
+          aria-pressed={tableView}
           onClick={() => props.onTableView(!tableView)}
         >
           {tableView ? texts.drawing : texts.table}
