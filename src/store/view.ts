@@ -30,10 +30,9 @@ export interface View {
   readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl';
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
-  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario on its way to the builder. */
   /** The dialog for manifests is open, and what for. */
   readonly manifests: ManifestsWish | null;
-  /** A dump or a scheduler's message on its way to the tool that explains it. */
+  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario to the builder. */
   readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
   readonly source: string;

@@ -203,6 +203,7 @@ export class FixturePlayer implements Player {
       view: { at: 0, step: 0, event: null, objects: [] },
       scenery: [],
       way: { way: '' },
+      trace: { lines: '', next: 10, events: 10 },
       traceHash: { hash: '', events: 10 },
     };
     return Promise.resolve(answers[name]);

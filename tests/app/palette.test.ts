@@ -22,7 +22,10 @@ const unreachable = (what: string) => () => {
   throw new Error(`${what} is not for this entry`);
 };
 
-function handsOf({ store, session, address, library }: TestStage, more: Partial<Hands> = {}): Hands {
+function handsOf(
+  { store, session, address, library }: TestStage,
+  more: Partial<Hands> = {},
+): Hands {
   return {
     store,
     session,

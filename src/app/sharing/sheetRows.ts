@@ -66,6 +66,7 @@ function spread({ rows }: HTMLTableElement): Rows {
 
 /** A sign or a bar has its meaning in its name. */
 function said(cell: Element): string {
+  // biome-ignore lint/performance/useDomNodeTextContent: words in blocks of their own must not run together
   const text = cell instanceof HTMLElement ? cell.innerText.replace(/\s+/g, ' ').trim() : '';
   if (/[\p{L}\p{N}]/u.test(text)) return text;
   const named = cell.matches('[aria-label]') ? cell : cell.querySelector('[aria-label]');
