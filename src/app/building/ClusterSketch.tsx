@@ -43,9 +43,11 @@ function Parts({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
       </dd>
       {kube !== null && (
         <>
-          <dt>{words.apiservers}</dt>
+          <dt>{words.controlPlane}</dt>
           <dd>
             <Names names={kube.apiserver.names} look="api" />
+            <Names names={kube.scheduler.names} look="sched" />
+            <Names names={kube.controllers.names} look="kcm" />
             <Names names={kube.cloud?.names ?? []} look="cloud" />
           </dd>
           <dt>{words.nodes}</dt>

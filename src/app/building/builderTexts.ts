@@ -21,7 +21,7 @@ cluster:
 const en = {
   blank: head(
     'My cluster',
-    'What happens to it, and when. Manifests may follow, each behind a line of ---.',
+    'What happens to it, and when:',
   ),
   home: 'Home',
   draft: 'Draft',
@@ -92,12 +92,13 @@ const en = {
   beside: (objects: number, actions: number) =>
     `${objects === 1 ? '1 object' : `${objects} objects`}, ${actions === 1 ? '1 action' : `${actions} actions`} on the timeline`,
   tainted: 'tainted',
+  controlPlane: 'Control plane',
 };
 
 const ko: typeof en = {
   blank: head(
     '내 클러스터',
-    '언제 무슨 일이 일어나는지 적어요. --- 줄 뒤에 매니페스트를 이어 붙일 수 있어요.',
+    '언제 무슨 일이 일어나는지 적어요.',
   ),
   home: '홈',
   draft: '초안',
@@ -165,6 +166,7 @@ const ko: typeof en = {
   sum: (nodes, cpu, memory) => `노드 ${nodes}개, CPU ${cpu}개, ${memory} GiB`,
   beside: (objects, actions) => `오브젝트 ${objects}개, 타임라인의 동작 ${actions}개`,
   tainted: '테인트',
+  controlPlane: '컨트롤 플레인',
 };
 
 export function useBuilderWords(): typeof en {

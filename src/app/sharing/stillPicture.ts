@@ -1,3 +1,5 @@
+import { type Box, colour, escaped, frame, tag } from './stillBoxes';
+
 /**
  * What stands on the page as an SVG that needs nothing of it: every look is written at its mark, the words and boxes
  * around the drawings become marks too, and the slices of the typefaces that it uses lie in the file.
@@ -108,6 +110,7 @@ export async function pngOf({ svg, width, height }: Still): Promise<Blob> {
   const image = new Image();
   image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   await image.decode().finally(() => URL.revokeObjectURL(image.src));
+  await lettered(image);
   const scale = Math.min(2, LONGEST_SIDE / Math.max(width, height));
   const canvas = document.createElement('canvas');
   canvas.width = width * scale;
@@ -118,22 +121,69 @@ export async function pngOf({ svg, width, height }: Still): Promise<Blob> {
   return png;
 }
 
+/** An image reads its typefaces when it is first drawn, and tells nobody when it has: it is looked at until it rests. */
+async function lettered(image: HTMLImageElement): Promise<void> {
+  const pen = new OffscreenCanvas(256, 256).getContext('2d', { willReadFrequently: true });
+  let [before, rested] = ['', 0];
+  for (let looks = 0; pen !== null && rested < 3 && looks < 40; looks += 1) {
+    pen.drawImage(image, 0, 0, 256, 256);
+    const now = new Uint32Array(pen.getImageData(0, 0, 256, 256).data.buffer).join();
+    [before, rested] = [now, now === before ? rested + 1 : 0];
+    await new Promise((resolve) => setTimeout(resolve, 40));
+  }
+}
+
 /** An element of the page with all that is in it, where it stands. */
 function painted(element: Element, sheet: Sheet): string {
   const style = getComputedStyle(element);
   // What is there for screen readers is cut away completely.
   if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)')
     return '';
+  const matrix = new DOMMatrix(style.transform);
+  if (element instanceof HTMLElement && (matrix.b !== 0 || matrix.c !== 0)) return turned(element, matrix, sheet);
   const box = placed(element.getBoundingClientRect(), sheet);
   const isSeen = style.visibility === 'visible';
   const inside = contentOf(element, style, box, sheet);
   const isCut = style.overflow !== 'visible' && style.display !== 'inline' && inside !== '';
   const all =
     (isSeen
-      ? [...element.getClientRects()].map((one) => frame(style, placed(one, sheet)))
+      ? [...element.getClientRects()].map((one) => frame(style, placed(one, sheet), sheet.defs))
       : []
     ).join('') + (isCut ? tag('g', { 'clip-path': clip(box, sheet) }, inside) : inside);
   return style.opacity === '1' || all === '' ? all : tag('g', { opacity: style.opacity }, all);
+}
+
+/** It is measured upright, for a moment in which nothing is drawn. */
+function turned(element: HTMLElement, { a, b, c, d, e, f }: DOMMatrix, sheet: Sheet): string {
+  const { transform } = element.style;
+  const [left = 0, top = 0] = getComputedStyle(element).transformOrigin.split(' ').map(Number.parseFloat);
+  element.style.transform = 'translate(0)';
+  const { x, y } = placed(element.getBoundingClientRect(), sheet);
+  // One that turns slowly is still turned, and would be measured for ever.
+  for (const animation of element.getAnimations()) animation.cancel();
+  const upright = painted(element, sheet);
+  element.style.transform = transform;
+  const about = new DOMMatrix().translate(x + left, y + top).multiply(new DOMMatrix([a, b, c, d, e, f]));
+  return tag('g', { transform: matrixOf(about.translate(-x - left, -y - top)) }, upright);
+}
+
+function matrixOf({ a, b, c, d, e, f }: DOMMatrix): string {
+  return `matrix(${[a, b, c, d, e, f].map((one) => +one.toFixed(4)).join(' ')})`;
+}
+
+/** What a sheet of style adds cannot be measured: an element with the same looks stands in for a moment. */
+function added(element: Element, side: 'before' | 'after', sheet: Sheet): string {
+  const style = getComputedStyle(element, `::${side}`);
+  const [, text] = /^"(.*?)"/.exec(style.content) ?? [];
+  if (text === undefined) return '';
+  const standIn = Object.assign(document.createElement('span'), { textContent: text });
+  for (const name of style) standIn.style.setProperty(name, style.getPropertyValue(name));
+  element.setAttribute('data-stood-in', side);
+  element[side === 'before' ? 'prepend' : 'append'](standIn);
+  const drawn = painted(standIn, sheet);
+  standIn.remove();
+  element.removeAttribute('data-stood-in');
+  return drawn;
 }
 
 function contentOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet: Sheet): string {
@@ -145,7 +195,7 @@ function contentOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet
   const nodes = isFolded
     ? [...element.querySelectorAll(':scope > summary')]
     : [...element.childNodes];
-  return nodes
+  const own = nodes
     .map((node) => {
       if (node instanceof Element) return painted(node, sheet);
       return node instanceof Text && style.visibility === 'visible'
@@ -153,9 +203,8 @@ function contentOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet
         : '';
     })
     .join('');
+  return added(element, 'before', sheet) + own + added(element, 'after', sheet);
 }
-
-type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
 function placed({ x, y, width, height }: DOMRect, { origin }: Sheet): Box {
   return { x: x - origin.x, y: y - origin.y, width, height };
@@ -165,40 +214,6 @@ function clip(box: Box, { defs }: Sheet): string {
   const id = `d${defs.length}`;
   defs.push(tag('clipPath', { id }, tag('rect', box)));
   return `url(#${id})`;
-}
-
-/** Its ground and its borders. */
-function frame(style: CSSStyleDeclaration, box: Box): string {
-  const { x, y, width, height } = box;
-  const radius = style.borderTopLeftRadius;
-  const rx = Math.min(
-    width / 2,
-    height / 2,
-    radius.endsWith('%') ? width : Number.parseFloat(radius),
-  );
-  const fill = colour(style.backgroundColor);
-  const ground = isClear(fill) ? '' : tag('rect', { ...box, rx, fill });
-  const pens = ['top', 'right', 'bottom', 'left'].map((side) => {
-    const read = (what: string) => style.getPropertyValue(`border-${side}-${what}`);
-    const thick = Number.parseFloat(read('width'));
-    const dashes = { dashed: `${3 * thick} ${2 * thick}`, dotted: `${thick}` }[read('style')];
-    return { stroke: colour(read('color')), 'stroke-width': thick, 'stroke-dasharray': dashes };
-  });
-  const [top = 0, right = 0, bottom = 0, left = 0] = pens.map((pen) => pen['stroke-width'] / 2);
-  if (top > 0 && new Set(pens.map((pen) => JSON.stringify(pen))).size === 1) {
-    const inner = { x: x + top, y: y + top, width: width - 2 * top, height: height - 2 * top };
-    return ground + tag('rect', { ...inner, rx, fill: 'none', ...pens[0] });
-  }
-  const sides = [
-    { x1: x, x2: x + width, y1: y + top, y2: y + top },
-    { x1: x + width - right, x2: x + width - right, y1: y, y2: y + height },
-    { x1: x, x2: x + width, y1: y + height - bottom, y2: y + height - bottom },
-    { x1: x + left, x2: x + left, y1: y, y2: y + height },
-  ];
-  const drawn = pens.map((pen, i) =>
-    pen['stroke-width'] > 0 && !isClear(pen.stroke) ? tag('line', { ...sides[i], ...pen }) : '',
-  );
-  return ground + drawn.join('');
 }
 
 /** A field says what is in it. */
@@ -291,10 +306,7 @@ function moved(element: SVGElement, style: CSSStyleDeclaration, { origin }: Shee
   const from = isInside ? parent.getScreenCTM() : new DOMMatrix().translate(origin.x, origin.y);
   const to = element.getScreenCTM();
   if (from === null || to === null) return {};
-  const { a, b, c, d, e, f } = DOMMatrix.fromMatrix(from)
-    .inverse()
-    .multiply(DOMMatrix.fromMatrix(to));
-  return { transform: `matrix(${[a, b, c, d, e, f].map((one) => +one.toFixed(4)).join(' ')})` };
+  return { transform: matrixOf(DOMMatrix.fromMatrix(from).inverse().multiply(DOMMatrix.fromMatrix(to))) };
 }
 
 function referred(id: string, sheet: Sheet): string {
@@ -315,26 +327,6 @@ function differing(style: CSSStyleDeclaration, from: Looks): Looks {
       return value === usual || value === '' ? [] : [[name, value]];
     }),
   );
-}
-
-const mixed = new Map<string, string>();
-
-/** Mixed colours are computed in spaces that only browsers read. */
-function colour(value: string): string {
-  if (!/^(?:color|(?:ok)?l(?:ab|ch))\(/.test(value)) return value;
-  const known = mixed.get(value);
-  const pen = known === undefined ? new OffscreenCanvas(1, 1).getContext('2d') : null;
-  if (pen === null) return known ?? value;
-  const [, alpha = '1'] = /\/ ([\d.]+)\)$/.exec(value) ?? [];
-  pen.fillStyle = value.replace(/ \/ [\d.]+\)$/, ')');
-  pen.fillRect(0, 0, 1, 1);
-  const plain = `rgba(${pen.getImageData(0, 0, 1, 1).data.slice(0, 3).join(', ')}, ${alpha})`;
-  mixed.set(value, plain);
-  return plain;
-}
-
-function isClear(value: string): boolean {
-  return /^rgba\(.*, 0\)$/.test(value);
 }
 
 function note(text: string, { fontFamily }: CSSStyleDeclaration, { letters }: Sheet): void {
@@ -381,7 +373,7 @@ async function embedded({ style, parentStyleSheet }: CSSFontFaceRule): Promise<s
   const bytes = new Uint8Array(await answer.arrayBuffer());
   const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   const said = differing(style, { 'font-family': '', 'font-weight': '', 'unicode-range': '' });
-  return `@font-face{${inline({ ...said, src: `url(data:font/woff2;base64,${data})` })}}`;
+  return `@font-face{${inline({ ...said, 'font-display': 'swap', src: `url(data:font/woff2;base64,${data})` })}}`;
 }
 
 function inline(looks: Looks): string {
@@ -390,25 +382,3 @@ function inline(looks: Looks): string {
     .join(';');
 }
 
-/** Written as text: the page's policy would complain of a style in any document that it makes. */
-function tag(
-  name: string,
-  attributes: Readonly<Record<string, string | number | undefined>>,
-  inside = '',
-): string {
-  const said = Object.entries(attributes).map(([key, value]) => {
-    if (value === undefined) return '';
-    const text = typeof value === 'number' ? `${+value.toFixed(2)}` : escaped(value);
-    return ` ${key}="${text.replaceAll('"', "'")}"`;
-  });
-  return `<${name}${said.join('')}${inside === '' ? '/>' : `>${inside}</${name}>`}`;
-}
-
-function escaped(text: string): string {
-  // XML has no way to write most control characters.
-  return text
-    .replace(/[^\P{Cc}\n\t]/gu, '')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
-}
