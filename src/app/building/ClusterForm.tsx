@@ -163,7 +163,10 @@ function Nodes({ nodes, onChange }: { readonly nodes: unknown } & Pick<Form, 'on
     onChange(...(isCounted ? [[NODES, rows] as const] : []), ...changes);
 
   function addOne(): void {
-    if (isCounted || rows.length === 0) { onChange([NODES, rows.length + 1]); return; }
+    if (isCounted || rows.length === 0) {
+      onChange([NODES, rows.length + 1]);
+      return;
+    }
     let free = 0;
     while (names.includes(nameOf(free))) free += 1;
     const [cpu, memory] = ['cpu', 'memory'].map((key) => valueAt(rows.at(-1), [key]));

@@ -19,10 +19,7 @@ cluster:
 `;
 
 const en = {
-  blank: head(
-    'My cluster',
-    'What happens to it, and when:',
-  ),
+  blank: head('My cluster', 'What happens to it, and when:'),
   home: 'Home',
   draft: 'Draft',
   drafts: 'Drafts',
@@ -96,10 +93,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  blank: head(
-    '내 클러스터',
-    '언제 무슨 일이 일어나는지 적어요.',
-  ),
+  blank: head('내 클러스터', '언제 무슨 일이 일어나는지 적어요.'),
   home: '홈',
   draft: '초안',
   drafts: '초안 목록',

@@ -12,7 +12,8 @@ export function frame(style: CSSStyleDeclaration, box: Box, defs: string[]): str
     radius.endsWith('%') ? width : Number.parseFloat(radius),
   );
   const fill = colour(style.backgroundColor);
-  const ground = (isClear(fill) ? '' : tag('rect', { ...box, rx, fill })) + gradients(style, box, defs);
+  const ground =
+    (isClear(fill) ? '' : tag('rect', { ...box, rx, fill })) + gradients(style, box, defs);
   const pens = ['top', 'right', 'bottom', 'left'].map((side) => {
     const read = (what: string) => style.getPropertyValue(`border-${side}-${what}`);
     const thick = Number.parseFloat(read('width'));
@@ -41,7 +42,8 @@ function gradients(style: CSSStyleDeclaration, box: Box, defs: string[]): string
   const layers = parted(style.backgroundImage, ',').map((image, i) => {
     const [, repeating, inside] = /^(repeating-)?linear-gradient\((.*)\)$/.exec(image) ?? [];
     if (inside === undefined) return '';
-    const of = (list: string) => parted(parted(list, ',').at(i % parted(list, ',').length) ?? '', ' ');
+    const of = (list: string) =>
+      parted(parted(list, ',').at(i % parted(list, ',').length) ?? '', ' ');
     const [wide = 'auto', high = 'auto'] = of(style.backgroundSize);
     const [left = '', top = ''] = of(style.backgroundPosition);
     const width = lengthOf(wide, box.width) ?? box.width;
@@ -53,7 +55,9 @@ function gradients(style: CSSStyleDeclaration, box: Box, defs: string[]): string
     const tile = tag('rect', { width, height, fill: `url(#${id})` });
     if (of(style.backgroundRepeat)[0] === 'no-repeat')
       return tag('g', { transform: `translate(${x.toFixed(2)} ${y.toFixed(2)})` }, tile);
-    defs.push(tag('pattern', { id: `${id}p`, x, y, width, height, patternUnits: 'userSpaceOnUse' }, tile));
+    defs.push(
+      tag('pattern', { id: `${id}p`, x, y, width, height, patternUnits: 'userSpaceOnUse' }, tile),
+    );
     return tag('rect', { ...box, fill: `url(#${id}p)` });
   });
   return layers.reverse().join('');
@@ -62,7 +66,12 @@ function gradients(style: CSSStyleDeclaration, box: Box, defs: string[]): string
 const TOWARDS: Readonly<Record<string, number>> = { 'to top': 0, 'to right': 90, 'to left': 270 };
 
 /** CSS Images 3, §3.1.1. */
-function gradient(id: string, said: string[], { width, height }: Omit<Box, 'x' | 'y'>, repeats: boolean): string {
+function gradient(
+  id: string,
+  said: string[],
+  { width, height }: Omit<Box, 'x' | 'y'>,
+  repeats: boolean,
+): string {
   const way = /^to |deg$/.test(said[0] ?? '') ? (said.shift() ?? '') : '180';
   const angle = ((TOWARDS[way] ?? Number.parseFloat(way)) * Math.PI) / 180;
   const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
@@ -74,9 +83,15 @@ function gradient(id: string, said: string[], { width, height }: Omit<Box, 'x' |
   const length = (repeats && stops.at(-1)?.at) || whole || 1;
   const [x1, y1] = [(width - dx * whole) / 2, (height - dy * whole) / 2];
   const line = { x1, y1, x2: x1 + dx * length, y2: y1 + dy * length };
-  const inks = stops.map(({ ink, at }) => tag('stop', { offset: at / length, 'stop-color': colour(ink) }));
+  const inks = stops.map(({ ink, at }) =>
+    tag('stop', { offset: at / length, 'stop-color': colour(ink) }),
+  );
   const spreadMethod = repeats ? 'repeat' : undefined;
-  return tag('linearGradient', { id, ...line, gradientUnits: 'userSpaceOnUse', spreadMethod }, inks.join(''));
+  return tag(
+    'linearGradient',
+    { id, ...line, gradientUnits: 'userSpaceOnUse', spreadMethod },
+    inks.join(''),
+  );
 }
 
 /** `3px`, `50%` or `calc(50% - 3px)`; null = it is none. */

@@ -140,7 +140,8 @@ function painted(element: Element, sheet: Sheet): string {
   if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)')
     return '';
   const matrix = new DOMMatrix(style.transform);
-  if (element instanceof HTMLElement && (matrix.b !== 0 || matrix.c !== 0)) return turned(element, matrix, sheet);
+  if (element instanceof HTMLElement && (matrix.b !== 0 || matrix.c !== 0))
+    return turned(element, matrix, sheet);
   const box = placed(element.getBoundingClientRect(), sheet);
   const isSeen = style.visibility === 'visible';
   const inside = contentOf(element, style, box, sheet);
@@ -156,14 +157,18 @@ function painted(element: Element, sheet: Sheet): string {
 /** It is measured upright, for a moment in which nothing is drawn. */
 function turned(element: HTMLElement, { a, b, c, d, e, f }: DOMMatrix, sheet: Sheet): string {
   const { transform } = element.style;
-  const [left = 0, top = 0] = getComputedStyle(element).transformOrigin.split(' ').map(Number.parseFloat);
+  const [left = 0, top = 0] = getComputedStyle(element)
+    .transformOrigin.split(' ')
+    .map(Number.parseFloat);
   element.style.transform = 'translate(0)';
   const { x, y } = placed(element.getBoundingClientRect(), sheet);
   // One that turns slowly is still turned, and would be measured for ever.
   for (const animation of element.getAnimations()) animation.cancel();
   const upright = painted(element, sheet);
   element.style.transform = transform;
-  const about = new DOMMatrix().translate(x + left, y + top).multiply(new DOMMatrix([a, b, c, d, e, f]));
+  const about = new DOMMatrix()
+    .translate(x + left, y + top)
+    .multiply(new DOMMatrix([a, b, c, d, e, f]));
   return tag('g', { transform: matrixOf(about.translate(-x - left, -y - top)) }, upright);
 }
 
@@ -306,7 +311,9 @@ function moved(element: SVGElement, style: CSSStyleDeclaration, { origin }: Shee
   const from = isInside ? parent.getScreenCTM() : new DOMMatrix().translate(origin.x, origin.y);
   const to = element.getScreenCTM();
   if (from === null || to === null) return {};
-  return { transform: matrixOf(DOMMatrix.fromMatrix(from).inverse().multiply(DOMMatrix.fromMatrix(to))) };
+  return {
+    transform: matrixOf(DOMMatrix.fromMatrix(from).inverse().multiply(DOMMatrix.fromMatrix(to))),
+  };
 }
 
 function referred(id: string, sheet: Sheet): string {
@@ -381,4 +388,3 @@ function inline(looks: Looks): string {
     .map(([name, value]) => `${name}:${value}`)
     .join(';');
 }
-
