@@ -36,6 +36,8 @@ export interface View {
   readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
   readonly source: string;
+  /** The draft that the builder has run last. */
+  readonly built: string | null;
   /** The why sentence stands under the chain. */
   readonly whyOpen: boolean;
   /** The list of bookmarks and conditions to pause at is open. */
@@ -106,6 +108,7 @@ export const defaultView: View = {
   manifests: null,
   handed: null,
   source: '',
+  built: null,
   whyOpen: false,
   marksOpen: false,
   proposing: false,

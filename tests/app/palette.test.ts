@@ -207,6 +207,7 @@ describe('the palette of the gallery', () => {
       'command/help',
       ...TERMS.map(({ name }) => `word/${name.en}`),
       'pending',
+      'build',
     ]);
   });
 });

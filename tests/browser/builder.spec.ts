@@ -59,6 +59,7 @@ test('a run is forked, changed in form and text, run, and found again', async ({
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
   await ready(page);
+  await expect(page.getByRole('link', { name: 'Build a cluster' })).toBeVisible();
   await page.goBack();
   await expect(members).toHaveValue('1');
   await page.reload();

@@ -116,7 +116,7 @@ function Desk({ draft }: { readonly draft: Draft }) {
     if ('problems' in now)
       return editor.current?.goTo(now.problems[0]?.line ?? 1, now.problems[0]?.column);
     keep({ name, text: source });
-    changeView(store, { source });
+    changeView(store, { source, built: source });
     const view = now.scenario.lesson.length > 0 ? { free: true as const } : {};
     window.location.hash = await formatLink({
       route: { kind: 'custom', document: now.document },
