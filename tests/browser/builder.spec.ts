@@ -41,15 +41,19 @@ test('a run is forked, changed in form and text, run, and found again', async ({
   await expect(page.getByLabel('Seed')).toHaveValue('9');
 
   const text = page.getByRole('textbox', { name: 'Scenario as YAML' });
+  async function write(all: string): Promise<void> {
+    await text.press('ControlOrMeta+a');
+    await page.keyboard.insertText(all);
+  }
   const members = page.getByLabel('Members');
   const mine = (etcd: string) =>
     `apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: mine, title: Mine }\nuntil: 2s\ncluster:\n  # An odd number.\n  etcd: ${etcd}\n`;
-  await text.fill(mine('{ members: 5, preVote: false }'));
+  await write(mine('{ members: 5, preVote: false }'));
   await expect(members).toHaveValue('5');
-  await text.fill(mine('{ members: 7'));
+  await write(mine('{ members: 7'));
   await expect(members).toBeDisabled();
   await expect(members).toHaveValue('5');
-  await text.fill(mine('{ members: 5, preVote: false }'));
+  await write(mine('{ members: 5, preVote: false }'));
   await members.fill('12');
   await expect(page.locator('.bd-problems li')).toHaveText(/^Line 7.*1 to 9/);
   await expect(page.locator('.bd-sketch')).toContainText('5 members');
