@@ -26,15 +26,18 @@ export interface View {
   readonly inspectorOpen: boolean | null;
   readonly keysOpen: boolean;
   readonly paletteOpen: boolean;
-  readonly shareOpen: boolean;
+  /** A kind of file = it opens where that can be taken along. */
+  readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl';
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
   /** The dialog for manifests is open, and what for. */
   readonly manifests: ManifestsWish | null;
-  /** A dump or a scheduler's message on its way to the tool that explains it. */
+  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario to the builder. */
   readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
   readonly source: string;
+  /** The draft that the builder has run last. */
+  readonly built: string | null;
   /** The why sentence stands under the chain. */
   readonly whyOpen: boolean;
   /** The list of bookmarks and conditions to pause at is open. */
@@ -109,6 +112,7 @@ export const defaultView: View = {
   manifests: null,
   handed: null,
   source: '',
+  built: null,
   whyOpen: false,
   marksOpen: false,
   proposing: false,

@@ -222,6 +222,18 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
         }
       );
     }),
+    EditorView.domEventHandlers({
+      // Typing over coloured words, the browser would keep their colour in a style, which the page's policy forbids.
+      beforeinput({ inputType, data }, view) {
+        if (inputType !== 'insertText' || data === null || view.state.selection.main.empty)
+          return false;
+        view.dispatch(view.state.replaceSelection(data), {
+          userEvent: 'input.type',
+          scrollIntoView: true,
+        });
+        return true;
+      },
+    }),
     EditorView.updateListener.of(({ docChanged, transactions, state }) => {
       if (docChanged && !transactions.some((one) => one.annotation(fromOutside)))
         latest.current.onChange(state.doc.toString());

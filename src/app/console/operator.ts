@@ -54,6 +54,8 @@ export function sitAt(of: string): void {
 const SECOND = 1_000_000;
 /** A command that ends within so long is not watched: its end is jumped to. */
 const PROMPT = 2 * SECOND;
+/** Nobody types in no time: `get pods` behind `create` finds what the controllers have made of it. */
+const TYPING = 2 * SECOND;
 const FOR_EVER = Number.MAX_SAFE_INTEGER;
 /** Seconds that an empty line lets pass. */
 export const A_WHILE = 10;
@@ -70,7 +72,7 @@ export async function enter(orrery: Orrery, lines: readonly Line[]): Promise<voi
   seat.setState({ isBusy: true });
   for (let line = take(); line !== undefined; line = take())
     // A run that is left or breaks meanwhile answers nothing; one that is broken says so itself.
-    await carryOut(orrery, line).catch(() => seat.setState({ waiting: [] }));
+    await carryOut(orrery, line, line === lines[0]).catch(() => seat.setState({ waiting: [] }));
   seat.setState({ isBusy: false });
 }
 
@@ -80,7 +82,7 @@ function take(): Line | undefined {
   return line;
 }
 
-async function carryOut(orrery: Orrery, line: Line): Promise<void> {
+async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
   const { run, view, playback } = store.getState();
@@ -123,11 +125,14 @@ async function carryOut(orrery: Orrery, line: Line): Promise<void> {
   // The clock of a command that is waited for is not the viewer's own.
   const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
   isFollowing = false;
+  if (tool === 'kubectl' && isTyped && store.getState().instant.at === endedAt)
+    await jump(orrery, endedAt + TYPING);
   await act(orrery, action);
   const isAwaited = /\bsleep\b/.test(command) || seat.getState().waiting.length > 0;
   const end = await session.query('ending', { tool, within: isAwaited ? FOR_EVER : PROMPT });
   if (end === null) return follow(orrery, tool);
   await jump(orrery, end);
+  endedAt = end;
   if (wasPlaying) session.play();
 }
 
@@ -143,6 +148,8 @@ async function untilEdited({ store, session }: Orrery): Promise<void> {
   await session.settled();
 }
 
+/** Where the last line has left the clock. */
+let endedAt: number | null = null;
 /** The run plays because a command has not ended. */
 let isFollowing = false;
 

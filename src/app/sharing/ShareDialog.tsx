@@ -1,16 +1,15 @@
 import './share.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { encode } from 'uqr';
-import { writtenDuration } from '../../components/values';
 import type { Link } from '../../link/link';
-import { endOf } from '../../scenario/runEnd';
 import { changeView } from '../../store/store';
-import { later } from '../../ui/later';
+import { part } from '../../ui/later';
 import { printNumber, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
 import { Modal } from '../shell/Modal';
+import { fileOfRun, fork } from './runAsFile';
 import {
   hasChanges,
   isLocal,
@@ -22,7 +21,9 @@ import {
 } from './sharedLink';
 import { texts, type What } from './texts';
 
-const whats: readonly What[] = ['moment', 'run', 'file'];
+const whats: readonly What[] = ['moment', 'run', 'file', 'along'];
+
+const TakeAlong = part(() => import('./TakeAlong'));
 
 /** Passing on what is on the stage: as a link of this moment, of the whole run, or as a file. */
 export default function ShareDialog() {
@@ -54,7 +55,8 @@ export default function ShareDialog() {
 function Forms({ link }: { readonly link: Link }) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const own = useOrreryState(({ place }) => place.page === 'lesson') ? words.inLesson : null;
-  const [what, setWhat] = useState<What>('moment');
+  const isForFiles = useOrreryState(({ view }) => typeof view.shareOpen === 'string');
+  const [what, setWhat] = useState<What>(isForFiles ? 'along' : 'moment');
   const ref = useRef<HTMLDivElement>(null);
   // L and Enter copy the link.
   useEffect(() => ref.current?.querySelector<HTMLElement>('.buttons .primary')?.focus(), []);
@@ -75,7 +77,9 @@ function Forms({ link }: { readonly link: Link }) {
         ))}
       </fieldset>
       <p className="look share-about">{own?.about[what] ?? words.about[what]}</p>
-      {what === 'file' ? (
+      {what === 'along' ? (
+        <TakeAlong />
+      ) : what === 'file' ? (
         <FileBody />
       ) : (
         <LinkBody link={link} what={what} onFile={() => setWhat('file')} />
@@ -83,8 +87,6 @@ function Forms({ link }: { readonly link: Link }) {
     </div>
   );
 }
-
-const writer = later(() => import('../../scenario/savedFile'));
 
 /** The scenario as a document, with what was done in the branch on the stage. */
 function FileBody() {
@@ -98,21 +100,7 @@ function FileBody() {
   const name = `${id}.yaml`;
 
   async function download(): Promise<void> {
-    const { place, run } = store.getState();
-    if (!('route' in place) || run === null) return;
-    const { route } = place;
-    const source =
-      route.kind === 'scenario' ? await library.text(route.id) : (route.document as object);
-    if (source === null) throw new Error(`there is no scenario ${id}`);
-    const { withActions } = await writer();
-    const actions = changes ? run.input.actions : [];
-    const { seed, scenario } = run.input;
-    // Lines of the console have made the run longer.
-    const end = endOf(scenario, actions);
-    const fields = end > scenario.until ? { until: writtenDuration(end) } : {};
-    const comment = words.comment(actions.length);
-    const text = withActions(source, { seed, actions, comment, fields });
-    save(name, text, 'application/yaml');
+    save(name, await fileOfRun(store, library, changes), 'application/yaml');
   }
 
   return (
@@ -146,6 +134,13 @@ function FileBody() {
           }}
         >
           {words.download}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => void fork(store, library, changes).catch(() => setSaid(words.fileFailed))}
+        >
+          {words.fork}
         </button>
       </p>
       <p className="look" role="status">

@@ -1,6 +1,7 @@
 import './topBar.css';
 import { type FormEvent, useId } from 'react';
 import { hasConsole, isConsoleOpen } from '../../store/acting';
+import { BUILDER } from '../../store/place';
 import { hasScenes } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { secondLang } from '../../store/view';
@@ -10,13 +11,26 @@ import { useLesson } from '../lesson/useLesson';
 import { backToLesson } from '../playback/depth';
 import { FindButton, KeysButton, LangButton, ThemeButton } from './ViewButtons';
 
-export function TopBar() {
+/** A draft's run leads back to the builder. */
+function useWayBack(): { readonly href: string; readonly name: string } {
   const say = useSay();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isBuilt = useOrreryState(
+    ({ place, view }) =>
+      'route' in place && place.route.kind === 'custom' && view.built === view.source,
+  );
+  return isBuilt
+    ? { href: BUILDER.link, name: BUILDER.title[lang] }
+    : { href: '#/', name: say('bar.gallery') };
+}
+
+export function TopBar() {
+  const back = useWayBack();
   return (
     <header className="bar">
-      <a className="back" href="#/">
+      <a className="back" href={back.href}>
         <span aria-hidden="true">◂ </span>
-        {say('bar.gallery')}
+        {back.name}
       </a>
       <Title />
       <ModeSwitch />
@@ -34,11 +48,11 @@ export function TopBar() {
 
 /** A phone's top line: where one is, and how far. */
 export function ArticleBar() {
-  const say = useSay();
+  const back = useWayBack();
   const lesson = useLesson();
   return (
     <header className="bar">
-      <a className="back" href="#/" aria-label={say('bar.gallery')}>
+      <a className="back" href={back.href} aria-label={back.name}>
         ◂
       </a>
       <Title />

@@ -189,7 +189,7 @@ export const nodes = v.pipe(
 );
 
 /** `node-a` … `node-z`, `node-27` and so on. */
-function nameOf(position: number): string {
+export function nameOf(position: number): string {
   return `node-${position < 26 ? String.fromCharCode(97 + position) : position + 1}`;
 }
 

@@ -62,6 +62,7 @@ function Latency({ instant, size, variant, side }: PanelProps) {
         <span className="label">{texts.title}</span>
         <button
           type="button"
+          data-turns-table
           aria-pressed={tableView}
           onClick={() => changeView(store, { tableView: !tableView })}
         >

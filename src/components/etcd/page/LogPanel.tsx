@@ -38,6 +38,7 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
           <button
             type="button"
             className="tool"
+            data-turns-table
             aria-pressed={tableView}
             onClick={() => changeView(store, { tableView: !tableView })}
           >

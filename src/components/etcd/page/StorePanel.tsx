@@ -296,6 +296,7 @@ function Browser(props: BrowserProps) {
         <button
           type="button"
           className="etcd-tool"
+          data-turns-table
           aria-pressed={tableView}
           onClick={() => props.onTableView(!tableView)}
         >

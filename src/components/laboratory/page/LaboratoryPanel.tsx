@@ -162,6 +162,7 @@ export function CapPanel(props: CapPanelProps) {
         <button
           type="button"
           className="cap-tool"
+          data-turns-table
           aria-pressed={tableView}
           onClick={() => props.onTableView(!tableView)}
         >

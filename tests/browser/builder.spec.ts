@@ -1,0 +1,71 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { expect, open, ready, test } from './support/test';
+
+async function taken(page: Page, name: string | RegExp): Promise<Buffer> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name }).first().click(),
+  ]);
+  return readFileSync(await download.path());
+}
+
+test('a picture, a table and the trace are taken along', async ({ page }) => {
+  await open(page, '#/s/minority-leader?t=4s&free=1');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByLabel('Picture, data').check();
+  const svg = (await taken(page, /: SVG$/)).toString();
+  expect((await taken(page, /: SVG$/)).toString()).toBe(svg);
+  expect(svg).toMatch(/>e1</);
+  expect(svg).not.toMatch(/var\(--|class=|url\((?!#|data:)/);
+  // The browser has read the SVG for it, twice as wide.
+  const png = await taken(page, /: PNG$/);
+  expect(png.readUInt32BE(16)).toBe(2 * Number(/ width="(\d+)"/.exec(svg)?.[1]));
+  expect((await taken(page, /: CSV$/)).toString()).toMatch(
+    /^\uFEFFentity,state,description\r\n.*etcd\/e1,/s,
+  );
+  const trace = await taken(page, /: JSONL$/);
+  expect(createHash('sha256').update(trace).digest('hex')).toBe(
+    await page.evaluate(() => window.orrery?.traceHash()),
+  );
+});
+
+test('a run is forked, changed in form and text, run, and found again', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/minority-leader?t=1s&free=1&seed=9');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByLabel('Scenario file').check();
+  await page.getByRole('button', { name: 'Fork this' }).click();
+  await expect(page.getByLabel('Seed')).toHaveValue('9');
+
+  const text = page.getByRole('textbox', { name: 'Scenario as YAML' });
+  async function write(all: string): Promise<void> {
+    await text.press('ControlOrMeta+a');
+    await page.keyboard.insertText(all);
+  }
+  const members = page.getByLabel('Members');
+  const mine = (etcd: string) =>
+    `apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: mine, title: Mine }\nuntil: 2s\ncluster:\n  # An odd number.\n  etcd: ${etcd}\n`;
+  await write(mine('{ members: 5, preVote: false }'));
+  await expect(members).toHaveValue('5');
+  await write(mine('{ members: 7'));
+  await expect(members).toBeDisabled();
+  await expect(members).toHaveValue('5');
+  await write(mine('{ members: 5, preVote: false }'));
+  await members.fill('12');
+  await expect(page.locator('.bd-problems li')).toHaveText(/^Line 7.*1 to 9/);
+  await expect(page.locator('.bd-sketch')).toContainText('5 members');
+  await members.fill('1');
+  expect((await taken(page, 'Download')).toString()).toBe(mine('{ members: 1, preVote: false }'));
+
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
+  await ready(page);
+  await expect(page.getByRole('link', { name: 'Build a cluster' })).toBeVisible();
+  await page.goBack();
+  await expect(members).toHaveValue('1');
+  await page.reload();
+  await expect(members).toHaveValue('1');
+});
