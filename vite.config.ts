@@ -81,6 +81,7 @@ const VISITS = [
   { name: 'laboratoryPanel', test: /laboratory\/page\/Laboratory(?:Panel|Bar)\.tsx$/, priority: 1 },
   // Small things that are asked for one by one pack better together.
   ...Object.entries({
+    apiserverCards: /apiserver\/page\/(?:ApiServerCard|ObjectCard|ObjectList|objectTexts)\./,
     controllersLanes: /controllers\/page\/(?:lanes\/\w+|ControllersCard|ManagerOptions)\.tsx?$/,
     controllersServices: /controllers\/page\/services\//,
     controllersCourse: /controllers\/page\/(?:WorkloadPanel|WhyShort|course\w+)\.tsx?$/,
@@ -107,7 +108,7 @@ const THREADS = [
     name: 'kube',
     test: /kube\/(?:client\/(?:leaderElection|recorder)|storage|quotas)\.ts$|controllers\/sim\/machinery\//,
   },
-  ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'laboratory'].map((name) => ({
+  ...['apiserver', 'scheduler', 'controllers', 'kubelet', 'kubectl', 'laboratory'].map((name) => ({
     name,
     test: new RegExp(`components/${name}/part\\.ts$`),
   })),

@@ -2,6 +2,7 @@ import { nanosOf } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/release';
 import type { KubeObject } from '../kube/types';
 import { FLAG_NAMES, removedIn } from './apiserver/commandLine';
+import type { IdleKind } from './apiserver/objects';
 import { isForManager } from './apiserver/verbs';
 import { CLOUD_FLAGS } from './cloud/schema';
 import type { Refused } from './contract';
@@ -31,7 +32,7 @@ const IMAGE = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
 /** Up to some 16Mi; also `128m` and `128`, where the unit is a slip. */
 const TINY = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
-/** Kinds that are stored, judged and printed, and no more (a real cluster, too, needs an add-on); with what one would expect of them, in English and Korean. */
+/** What one would expect of the idle kinds, in English and Korean. */
 const IDLE = {
   Ingress: [
     'a real ingress controller routes requests by it',
@@ -49,10 +50,7 @@ const IDLE = {
     'no operator acts on its objects',
     '그 오브젝트에 따라 움직이는 오퍼레이터는 없어요',
   ],
-} as const;
-export function isIdle(kind: string): boolean {
-  return Object.hasOwn(IDLE, kind);
-}
+} as const satisfies Record<IdleKind, unknown>;
 
 /** It has an effect, though its objects have none. */
 const DEFINITION = 'CustomResourceDefinition';

@@ -27,7 +27,6 @@ import type { ClusterWorld } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { keysAt, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
 import { requestsOf } from '../scheduler/sim/podRequests';
-import { isIdle } from '../unmodelled';
 import { kindOfKey } from './kinds';
 import { podStatusOf } from './kinds/podColumns';
 import { decode, MASTER_LEASES, REGISTRY } from './sim/etcd';
@@ -375,4 +374,12 @@ export function isTrue(
 function ownerOf({ namespace = '', ownerReferences = [] }: KubeObject['metadata']): string {
   const owner = ownerReferences.find(({ controller }) => controller === true);
   return owner === undefined ? '' : `${owner.kind.toLowerCase()}/${namespace}/${owner.name}`;
+}
+
+/** Kinds that are stored, judged and printed, and no more; a real cluster, too, needs an add-on. */
+const IDLE = ['Ingress', 'IngressClass', 'NetworkPolicy', 'CustomResourceDefinition'] as const;
+export type IdleKind = (typeof IDLE)[number];
+
+export function isIdle(kind: string): boolean {
+  return IDLE.some((one) => one === kind);
 }

@@ -7,9 +7,9 @@ import {
   definitionKind,
   valueAt,
 } from '../../../src/components/apiserver/kinds/definitionKind';
-import { viewObjects } from '../../../src/components/apiserver/objects';
+import { isIdle, viewObjects } from '../../../src/components/apiserver/objects';
 import { CARDS } from '../../../src/components/panels';
-import { isIdle, unmodelledOf } from '../../../src/components/unmodelled';
+import { unmodelledOf } from '../../../src/components/unmodelled';
 import { type ApiWatch, pathOf } from '../../../src/kube/api';
 import { readSchedule } from '../../../src/kube/cron';
 import type { KubeEvent, Pod, Status } from '../../../src/kube/types';
