@@ -334,6 +334,18 @@ const GAPS: readonly Gap[] = [
     ['있는', 'busybox와 alpine에는 sh만 있어서 실제 컨테이너는 시작하지 못할 수 있어요'],
   ),
   {
+    at: /^Pod\.spec\.volumes\.\d+\.hostPath\.type$/,
+    unless: (type) => type === '' || type.endsWith('OrCreate'),
+    en: (type) => [
+      `Nodes have no files, so the hostPath is taken to be a ${type}`,
+      'a real kubelet does not mount one that is missing',
+    ],
+    ko: (type) => [
+      `노드에는 파일이 없어서 hostPath가 ${type} 유형으로 존재한다고 쳐요`,
+      '실제 kubelet은 없는 경로를 마운트하지 않아요',
+    ],
+  },
+  {
     at: /^Pod\.spec\.(.*\.)?securityContext\.runAsNonRoot$/,
     unless: (value, _, holder) =>
       value !== 'true' || textsAt(holder, 'securityContext.runAsUser').some((user) => user !== '0'),

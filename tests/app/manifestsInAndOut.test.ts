@@ -117,14 +117,16 @@ describe('manifests in and out', () => {
 
   test('the good ones are one deed, and the cluster that comes of it can be applied to another', async () => {
     const { pieces, good } = await judged(MIXED);
-    await session.act([deedFor([{ name: 'a.yaml', text: MIXED }], pieces, good)]);
+    const deed = deedFor([{ name: 'a.yaml', text: MIXED }], pieces, good);
+    expect(deed.files['a.yaml']).toBe(MIXED);
+    await session.act([deed]);
     await session.computed();
     session.seek({ at: 14e6 });
     await session.settled();
     const kubectl = store.getState().instant.objects.get('kubectl/kubectl');
     expect(
       kubectl?.kind === 'kubectl' &&
-        kubectl.commands.find(({ line }) => line.endsWith('a.yaml'))?.output,
+        kubectl.commands.find(({ line }) => line.endsWith('a.good.yaml'))?.output,
     ).toEqual([
       'namespace/shop created',
       'configmap/a created',

@@ -125,8 +125,9 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
   // The clock of a command that is waited for is not the viewer's own.
   const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
   isFollowing = false;
-  if (tool === 'kubectl' && isTyped && store.getState().instant.at === endedAt)
-    await jump(orrery, endedAt + TYPING);
+  const { at } = store.getState().instant;
+  if (tool === 'kubectl' && isTyped && (at === 0 || at === endedAt))
+    await jump(orrery, at + TYPING);
   await act(orrery, action);
   const isAwaited = /\bsleep\b/.test(command) || seat.getState().waiting.length > 0;
   const end = await session.query('ending', { tool, within: isAwaited ? FOR_EVER : PROMPT });

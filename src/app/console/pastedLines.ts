@@ -47,7 +47,10 @@ export function linesIn(text: string, tab: Tool): Line[] | null {
     if (length < 0) return null;
     const body = rows.splice(0, length + 1);
     const stdin = body.slice(0, -1).map((one) => `${one}\n`);
-    const [bare, written] = [command.replace(mark, '').trim(), [command, ...body].join('\n')];
+    const [bare, written] = [
+      command.replace(` ${mark}`, '').replace(mark, '').trim(),
+      [command, ...body].join('\n'),
+    ];
     lines.push(
       tool === 'etcdctl'
         ? { tool, command: `${bare}\n${stdin.join('')}`, written }

@@ -154,7 +154,13 @@ function linesFor({ line, lines }: Piece, message: string): number[] {
 /** More files than this are one, or the line that names them could not be read. */
 const NAMED = 6;
 
-/** The one deed that applies the good pieces. A file without a bad one goes as it was written. */
+/** What one deed takes. */
+export const MOST = 4_000_000;
+
+/**
+ * The one deed that applies the good pieces. A file without a bad one goes as it was written. What is left of another
+ * has a name of its own, and the whole lies beside it: whoever applies that again must not get a part for it.
+ */
 export function deedFor(
   texts: readonly Text[],
   pieces: readonly Piece[],
@@ -167,7 +173,7 @@ export function deedFor(
     const isWhole = taken.length === its.length && texts.length <= NAMED;
     return [
       [
-        name,
+        isWhole ? name : name.replace(/(\.\w+)?$/, '.good.yaml'),
         isWhole ? text : taken.map(({ manifest }) => stringify(manifest, DIALECT)).join('---\n'),
       ],
     ];
@@ -175,5 +181,8 @@ export function deedFor(
   const files: [string, string][] =
     texts.length <= NAMED ? kept : [['manifests.yaml', kept.map(([, text]) => text).join('---\n')]];
   const command = `kubectl apply ${files.map(([name]) => `-f ${name}`).join(' ')}`;
-  return { do: 'kubectl', command, files: Object.fromEntries(files) } as const;
+  const written = texts.length <= NAMED ? texts.map(({ name, text }) => [name, text]) : [];
+  const all = Object.fromEntries([...written, ...files]) as Record<string, string>;
+  const fits = Object.values(all).join('').length <= MOST;
+  return { do: 'kubectl', command, files: fits ? all : Object.fromEntries(files) } as const;
 }

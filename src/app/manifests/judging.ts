@@ -3,7 +3,7 @@ import type { Fate, RehearsalAsk, Rehearsed } from '../../components/kubectl/cli
 import type { Player } from '../../player/types';
 import { useMoment } from '../../ui/asking';
 import { useOrrery } from '../../ui/orrery';
-import { type Finding, findingsOf, type Piece, type Text } from './documents';
+import { type Finding, findingsOf, MOST, type Piece, type Text } from './documents';
 import type { ReadingNews } from './manifestThread';
 
 /** From texts to what the cluster on screen would say to them: read in a thread, rehearsed by the player. */
@@ -158,9 +158,6 @@ export function useVerdict(texts: readonly Text[], line: string | undefined, isW
   }, [session, texts, line, isWanted, moment]);
   return { verdict, progress };
 }
-
-/** What one deed takes. */
-export const MOST = 4_000_000;
 
 /** The manifests among files and folders, in the order of their paths; `passed` = files that are none, or too much. */
 export async function textsOf(

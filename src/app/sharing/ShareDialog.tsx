@@ -44,6 +44,7 @@ export default function ShareDialog() {
               <span aria-hidden="true">✕</span>
             </button>
           </header>
+          {link === null && <p aria-busy="true">{words.linkComing}</p>}
           {link === 'failed' && <p role="alert">{words.linkFailed}</p>}
           {link !== null && link !== 'failed' && <Forms link={link} />}
         </>

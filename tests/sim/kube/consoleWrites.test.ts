@@ -121,3 +121,19 @@ it('warns where the model takes what it does not act on', () => {
   expect(stdout).toBe('ingress.networking.k8s.io/web created\n');
   expect(stderr).toMatch(/^Warning: Orrery: /);
 });
+
+describe('the shell', () => {
+  it('tells standard error from an argument, and knows the last exit code', () => {
+    const { run } = withMap();
+    expect(run('get cm no 2>/dev/null; echo $? "$?" \'$?\' "a 2>b" 2 >f; cat f')).toEqual({
+      stdout: '1 1 $? a 2>b 2\n',
+      stderr: '',
+      exit: 0,
+    });
+    expect(run('get cm no 2>&1 | grep -c NotFound')).toMatchObject({ stdout: '1\n', stderr: '' });
+    expect(run('get cm no >/dev/null 2>&1')).toEqual({ stdout: '', stderr: '', exit: 1 });
+    expect(run('get cm no 2>&1 >/dev/null').stderr).toContain('NotFound');
+    expect(run('delete cm one 2>log').stderr).toMatch(/^sh: 2> is modelled as/);
+    expect(run('get cm -o name | grep one | xargs kubectl delete').stdout).toMatch(/"one" deleted/);
+  });
+});

@@ -171,7 +171,12 @@ function parsed({ name: command, flags, lacks = [] }: KubectlCommand, words: rea
       isLong ? one[0] === name : one.length === 3 && one[1] === name,
     );
     if (flag === undefined && [...lacks, ...GLOBALS_LACKED].includes(name))
-      notModelled(`${isLong ? '--' : '-'}${name} of kubectl ${command}`, 'leave it out');
+      notModelled(
+        `${isLong ? '--' : '-'}${name} of kubectl ${command}`,
+        ['k', 'kustomize'].includes(name)
+          ? 'render it with kustomize, and drop the result on the page'
+          : 'leave it out',
+      );
     if (flag === undefined)
       return usageError(
         isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${name}' in ${word}`,

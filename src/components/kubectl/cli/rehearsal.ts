@@ -10,6 +10,7 @@ import { LAST_APPLIED } from '../../apiserver/sim/fields/managers';
 import { isFields } from '../../apiserver/sim/patching';
 import type { ClusterWorld, Moment } from '../../contract';
 import { membersIn, newestStore } from '../../etcd/members';
+import { unmodelledOf } from '../../unmodelled';
 import { type Fault, isOfConnection } from '../sim/complaints';
 import type { KubectlState, Manifest, Running } from '../types';
 import { asYaml } from './resources';
@@ -124,7 +125,12 @@ function* played(
     const difference = said.endsWith(' configured')
       ? differenceOf(before(manifest), after(manifest))
       : [];
-    return { said, errors, warnings: lines.filter(isWarning), difference };
+    const gaps =
+      said === ''
+        ? []
+        : unmodelledOf(after(manifest) ?? manifest, history.input.scenario.cluster.kube);
+    const remarks = gaps.map(({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`);
+    return { said, errors, warnings: [...lines.filter(isWarning), ...remarks], difference };
   });
   return { state: 'over', fates, took };
 }

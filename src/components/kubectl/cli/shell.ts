@@ -2,19 +2,26 @@ import { parse } from 'shell-quote';
 import { kubectl, type Machine } from './kubectlLine';
 import { type Program, wellFormed } from './program';
 
-/** As much of a shell as one needs around kubectl: pipes into a few filters, `>`, `<`, `&&`, `||` and `;`. */
+/** As much of a shell as one needs around kubectl: pipes into a few filters, `>`, `2>`, `<`, `$?`, `&&`, `||` and `;`. */
 
 interface Stage {
   readonly words: string[];
   from?: string;
   to?: string;
   isAppended?: boolean;
+  /** Where standard error goes: nowhere, or with standard output. */
+  errors?: 'dropped' | 'joined';
 }
 interface Pipeline {
   /** What stands before it. */
   readonly after: string;
   readonly stages: Stage[];
 }
+
+/** Microseconds until the next kubectl of a line has started; without them it would outrun the API server's caches. */
+const START = 50_000;
+/** Stands for `$?`, and before a redirection of standard error. No line has it: see `pipelinesOf`. */
+const MARK = '\0';
 
 /** Runs a line; returns its exit code. */
 export function* runLine(line: string, machine: Machine): Program<number> {
@@ -24,32 +31,58 @@ export function* runLine(line: string, machine: Machine): Program<number> {
     return 2;
   }
   let code = 0;
-  for (const { after, stages } of pipelines)
-    if (after === ';' || (after === '&&') === (code === 0))
-      code = yield* runPipeline(stages, machine);
+  for (const [i, { after, stages }] of pipelines.entries()) {
+    if (after !== ';' && (after === '&&') !== (code === 0)) continue;
+    const filled = stages.map((stage) => ({
+      ...stage,
+      words: stage.words.map((word) => word.replaceAll(`${MARK}?`, `${code}`)),
+    }));
+    if (i > 0 && isKubectl(filled[0]?.words[0])) yield { kind: 'pause', after: START };
+    code = yield* runPipeline(filled, machine);
+  }
   return code;
 }
 
+const isKubectl = (name: string | undefined) => name === 'kubectl' || name === 'k';
+
 function pipelinesOf(line: string): Pipeline[] | string {
+  if (line.includes(MARK)) return 'a line cannot hold the character NUL';
+  // The parser tells neither `2>` from `2 >` nor `$?` from `'$?'`.
+  const marked = line
+    .replaceAll('\\\n', '')
+    .replace(
+      /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=^|\s)(?:2>\s*(?:&1|\/dev\/null)(?![^\s;|&])|\d>)|\$\?/gs,
+      (text) => {
+        if (text === '1>') return '>';
+        if (/^\d/.test(text)) return `${MARK}${text.replace(/\W/g, '')} `;
+        return /^["$]/.test(text) ? text.replaceAll('$?', `${MARK}?`) : text;
+      },
+    );
   // Outside of single quotes a shell would put something in their place.
   if (/\$[({\w]|`/.test(line.replace(/'[^']*'|\\./g, '')))
     return 'variables and $(…) are not modelled; write the value, or put the text in single quotes';
   let stage: Stage = { words: [] };
   const pipelines: Pipeline[] = [{ after: ';', stages: [stage] }];
-  const tokens = parse(line.replaceAll('\\\n', ''), (name) => `$${name}`);
+  const tokens = parse(marked, (name) => `$${name}`);
   for (let token = tokens.shift(); token !== undefined; token = tokens.shift()) {
     const word = wordOf(token);
-    if (word !== null) stage.words.push(word);
+    if (word === `${MARK}2devnull`) stage.errors = 'dropped';
+    else if (word === `${MARK}21`) stage.errors = 'joined';
+    else if (word?.[0] === MARK && word[1] !== '?')
+      return `${word[1]}> is modelled as 2>/dev/null and 2>&1 only`;
+    else if (word !== null) stage.words.push(word);
     if (typeof token === 'string' || !('op' in token) || word !== null) continue;
     const { op } = token;
     if (op === '>' || op === '>>' || op === '<') {
       const file = wordOf(tokens.shift() ?? { comment: '' });
       if (file === null) return `a file's name must follow ${op}`;
+      // `2>&1 >file` leaves the errors where standard output was.
+      if (op !== '<' && stage.errors === 'joined') delete stage.errors;
       Object.assign(stage, op === '<' ? { from: file } : { to: file, isAppended: op === '>>' });
       continue;
     }
     if (!['|', '&&', '||', ';'].includes(op))
-      return `${op} is not modelled; there is | > >> < && || ;`;
+      return `${op} is not modelled; there is | > >> 2> < && || ;`;
     if (stage.words.length === 0) return `syntax error near unexpected token '${op}'`;
     stage = { words: [] };
     if (op === '|') pipelines.at(-1)?.stages.push(stage);
@@ -66,7 +99,7 @@ function wordOf(token: ReturnType<typeof parse>[number]): string | null {
 /** One stage after the other, each with all that the one before has printed. */
 function* runPipeline(stages: readonly Stage[], machine: Machine): Program<number> {
   let [input, code] = [machine.read('-'), 0];
-  for (const [i, { words, from, to, isAppended }] of stages.entries()) {
+  for (const [i, { words, from, to, isAppended, errors }] of stages.entries()) {
     const stdin = from === undefined ? input : machine.read(from);
     if (stdin === undefined && from !== undefined) {
       machine.err(`sh: ${from}: No such file or directory\n`);
@@ -78,7 +111,9 @@ function* runPipeline(stages: readonly Stage[], machine: Machine): Program<numbe
       printed += text;
     };
     const read = (file: string) => (file === '-' ? stdin : machine.read(file));
-    code = yield* runWords(words, { ...machine, read, ...(!isShown && { out }) });
+    const piped = { ...machine, read, ...(!isShown && { out }) };
+    const err = { dropped: () => {}, joined: piped.out, shown: machine.err }[errors ?? 'shown'];
+    code = yield* runWords(words, { ...piped, err });
     if (to !== undefined && to !== '/dev/null')
       machine.write(to, `${(isAppended && machine.read(to)) || ''}${printed}`);
     input = to === undefined ? printed : '';
@@ -88,7 +123,11 @@ function* runPipeline(stages: readonly Stage[], machine: Machine): Program<numbe
 
 function* runWords([name, ...words]: readonly string[], machine: Machine): Program<number> {
   if (name === undefined) return 0;
-  if (name === 'kubectl' || name === 'k') return yield* kubectl(words, machine);
+  if (isKubectl(name)) return yield* kubectl(words, machine);
+  if (name === 'xargs' && isKubectl(words[0])) {
+    const more = machine.read('-')?.match(/\S+/g) ?? [];
+    return (yield* kubectl([...words.slice(1), ...more], machine)) === 0 ? 0 : 123;
+  }
   if (name === 'sleep' && /^\d{1,5}(\.\d+)?$/.test(words.join(' '))) {
     yield { kind: 'pause', after: Math.round(Number(words[0]) * 1e6) };
     return 0;
@@ -96,7 +135,7 @@ function* runWords([name, ...words]: readonly string[], machine: Machine): Progr
   const tool = Object.hasOwn(TOOLS, name) ? TOOLS[name] : undefined;
   if (tool === undefined) {
     machine.err(
-      `sh: ${name}: command not found; there is kubectl, sleep, ${Object.keys(TOOLS).join(', ')}\n`,
+      `sh: ${name}: command not found; there is kubectl, xargs kubectl, sleep, ${Object.keys(TOOLS).join(', ')}\n`,
     );
     return 127;
   }
