@@ -127,8 +127,11 @@ function Screen({ tool, isNarrow }: { tool: Tool; isNarrow: boolean }) {
   const content = useRef<HTMLDivElement>(null);
   /** Whoever has scrolled up is reading, and is left alone. */
   const sticks = useRef(true);
+  const top = useRef(0);
   const toEnd = () => {
-    if (sticks.current) screen.current?.scrollTo(0, screen.current.scrollHeight);
+    if (!sticks.current || screen.current === null) return;
+    screen.current.scrollTo(0, screen.current.scrollHeight);
+    top.current = screen.current.scrollTop;
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: it uses nothing but references
   useEffect(() => {
@@ -155,7 +158,10 @@ function Screen({ tool, isNarrow }: { tool: Tool; isNarrow: boolean }) {
       ref={screen}
       onClick={onClick}
       onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
-        sticks.current = scrollHeight - scrollTop - clientHeight < 24;
+        // Our own scrolling is reported late, when more may have been printed.
+        const isAtEnd = scrollHeight - scrollTop - clientHeight < 24;
+        sticks.current = isAtEnd || (sticks.current && scrollTop >= top.current);
+        top.current = scrollTop;
       }}
     >
       <div ref={content}>
