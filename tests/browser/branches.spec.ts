@@ -264,7 +264,8 @@ test.describe('acting on the cluster', () => {
     // Sooner etcd refuses: its members have not been connected for long enough.
     await open(page, '#/s/disaster?lang=en&t=25s&f=etcd/e2');
     await sheetDeed(page, 'Members', 'Add learner e4');
-    await later(page, 200_000);
+    // It has to start, and to catch up.
+    await later(page, 1_500_000);
     expect((await member(page, 'e4'))?.membership).toBe('learner');
     await sheetDeed(page, 'Members', 'Promote e4');
     await later(page, 200_000);

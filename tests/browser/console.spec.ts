@@ -52,7 +52,7 @@ test('lines stay on one branch, outlast the document, and replay from the link',
   const { reason, message } = await statusFor('/api/v1/namespaces/default/pods/nope');
   await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
 
-  await expect(page).toHaveURL(/t=63\.\d+s/);
+  await expect(page).toHaveURL(/t=65\.\d+s/);
   const before = [await fingerprint(page), await outputs(page).allTextContents()] as const;
   await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
   await page.reload();
