@@ -334,6 +334,22 @@ const GAPS: readonly Gap[] = [
     ['있는', 'busybox와 alpine에는 sh만 있어서 실제 컨테이너는 시작하지 못할 수 있어요'],
   ),
   {
+    at: /^Pod\.spec\.(.*\.)?securityContext\.(runAsUser|readOnlyRootFilesystem)$/,
+    unless: (value, _, holder) =>
+      ['0', 'false'].includes(value) ||
+      !textsAt(holder, 'image', 'containers.0.image').some(
+        (image) => repositoryOf(image) === 'nginx',
+      ),
+    en: () => [
+      'No program really runs, so nginx starts without root or a writable file system',
+      'the real image crashes unless it can write to /var/cache/nginx and /run',
+    ],
+    ko: () => [
+      '프로그램을 실제로 실행하지 않아서 root나 쓰기 가능한 파일 시스템 없이도 nginx가 시작돼요',
+      '실제 이미지는 /var/cache/nginx와 /run에 쓸 수 없으면 죽어요',
+    ],
+  },
+  {
     at: /^Pod\.spec\.volumes\.\d+\.hostPath\.type$/,
     unless: (type) => type === '' || type.endsWith('OrCreate'),
     en: (type) => [
@@ -398,7 +414,7 @@ const GAPS: readonly Gap[] = [
 
 /** The images of everybody's examples, with a tag that looks like one of theirs: a warning would be noise. */
 const ORDINARY =
-  /^(docker\.io\/(library\/)?|registry\.k8s\.io\/)?(nginx|httpd|redis|memcached|postgres|mysql|mongo|busybox|alpine|debian|ubuntu|fedora|bash|python|node|perl|pause|hello-world)(:(latest|stable|alpine|\d\d?(\.\d\d?){0,2})(-(alpine|slim))?)?$/;
+  /^(docker\.io\/(library\/)?|registry\.k8s\.io\/)?(nginx|httpd|redis|memcached|postgres|mysql|mongo|busybox|alpine|debian|ubuntu|fedora|bash|python|node|perl|pause|hello-world)(:(latest|stable|alpine|\d\d?(\.\d\d?(\.[0-2]?\d)?)?)(-(alpine|slim))?)?$/;
 
 function isAccountedFor(image: string, kube: KubeSpec | null): boolean {
   return ORDINARY.test(image) || isTold(image, kube);

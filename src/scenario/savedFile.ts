@@ -73,6 +73,7 @@ function entryOf(document: Document, { at, action }: UserAction) {
     ...writtenFields(verbOf(action), action),
   };
   const node = document.createNode(entry, { keepUndefined: false, aliasDuplicateObjects: false });
-  if (isMap(node)) node.flow = true;
+  // Whole files are readable only as blocks.
+  if (isMap(node)) node.flow = !('files' in entry || 'stdin' in entry);
   return node;
 }

@@ -69,3 +69,32 @@ test('a run is forked, changed in form and text, run, and found again', async ({
   await page.reload();
   await expect(members).toHaveValue('1');
 });
+
+test('manifests go into a draft, and so does what was done in its run', async ({ page }) => {
+  await page.goto('#/build?lang=en');
+  await page.getByLabel('Length').fill('5s');
+  await page.getByLabel('Draft', { exact: true }).fill('shop');
+  await page.getByLabel('Title').click();
+  await expect(page.getByLabel('Title')).toBeFocused();
+  await page.getByText('Add manifests').click();
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: 'Files…' }).click(),
+  ]);
+  const file = (name: string, text: string) => ({ name, mimeType: '', buffer: Buffer.from(text) });
+  await chooser.setFiles([
+    file('a.yaml', 'apiVersion: v1\nkind: Secret\nmetadata: { name: a, namespace: shop }\n'),
+    file('ns.yaml', '---\napiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n'),
+    file('values.yaml', 'a: 1'),
+  ]);
+  await expect(page.locator('.bd-note')).toContainText('values.yaml');
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await page.getByRole('button', { name: 'Console' }).click();
+  await page.locator('.dock textarea').fill('kubectl delete secret a -n shop');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-output]').last()).toContainText('secret "a" deleted');
+  await page.getByRole('link', { name: 'Build a cluster' }).click();
+  await page.getByRole('button', { name: 'Write it into the draft' }).click();
+  await expect(page.locator('.cm-content')).toContainText('kubectl delete secret a');
+  await expect(page.locator('.bd-problems')).toHaveText('No problems.');
+});

@@ -12,15 +12,20 @@ import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
 import { BarEnd } from '../gallery/HomeBar';
+import type { CatalogueEntry } from '../gallery/library';
+import { isManifests } from '../manifests/documents';
+import { fileWith } from '../sharing/runAsFile';
 import { reachOf } from '../sharing/sharedLink';
 import { Notice } from '../shell/Notice';
 import { useBuilderWords } from './builderTexts';
 import { ClusterForm } from './ClusterForm';
 import { ClusterSketch } from './ClusterSketch';
 import {
+  addManifests,
   adopt,
   begin,
   type Draft,
+  followRun,
   keep,
   keepBeside,
   openDraft,
@@ -71,6 +76,7 @@ function useArrivals(): boolean {
   useLayoutEffect(() => {
     if (handed === null) return;
     changeView(store, { handed: null });
+    if (handed.files !== undefined) return void addManifests(handed.files);
     const name = valueAt(writtenIn(handed.text), ['metadata', 'name']);
     adopt({ name: typeof name === 'string' && name !== '' ? name : 'draft', text: handed.text });
     // Else a reload would bring the link's text again, in place of what has become of it.
@@ -87,6 +93,7 @@ function Desk({ draft }: { readonly draft: Draft }) {
   const { store } = useOrrery();
   const words = useBuilderWords();
   const { name, text } = draft;
+  const turn = useDrafts((shelf) => shelf.turn);
   const editor = useRef<CodeHandle>(null);
   const [refused, setRefused] = useState<Draft | null>(null);
   const written = useMemo(() => writtenIn(text), [text]);
@@ -117,6 +124,7 @@ function Desk({ draft }: { readonly draft: Draft }) {
       return editor.current?.goTo(now.problems[0]?.line ?? 1, now.problems[0]?.column);
     keep({ name, text: source });
     changeView(store, { source, built: source });
+    followRun(store, source);
     const view = now.scenario.lesson.length > 0 ? { free: true as const } : {};
     window.location.hash = await formatLink({
       route: { kind: 'custom', document: now.document },
@@ -127,11 +135,12 @@ function Desk({ draft }: { readonly draft: Draft }) {
   return (
     <main id="stage" tabIndex={-1}>
       <DraftBar draft={draft} onRun={() => void run()} />
+      <DoneInRun draft={draft} />
       <div className="bd-sides">
         <div className="bd-left">
           <div className="bd-scroll">
             <ClusterForm
-              key={name}
+              key={turn}
               written={lastWritten ?? {}}
               isLocked={written === null}
               problems={written === null ? NO_PROBLEMS : problems}
@@ -143,6 +152,7 @@ function Desk({ draft }: { readonly draft: Draft }) {
         <section className="bd-right" aria-label={words.text}>
           <header>
             <h2>{words.text}</h2>
+            <ManifestsMenu />
             <button type="button" className="quiet" onClick={() => editor.current?.undo()}>
               {words.undo}
             </button>
@@ -185,6 +195,24 @@ function Desk({ draft }: { readonly draft: Draft }) {
   );
 }
 
+/** Whoever comes back from the draft's run has done things there that the draft does not have. */
+function DoneInRun({ draft }: { readonly draft: Draft }) {
+  const words = useBuilderWords();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const ran = useDrafts((shelf) => shelf.ran);
+  if (ran?.text !== draft.text || ran.input.actions.length === 0) return null;
+  const { input } = ran;
+  const take = async () => keep({ ...draft, text: await fileWith(draft.text, input, lang) });
+  return (
+    <p className="bd-note" role="status">
+      {words.doneInRun(input.actions.length)}{' '}
+      <button type="button" className="link" onClick={() => void take()}>
+        {words.keepDone}
+      </button>
+    </p>
+  );
+}
+
 /** The newest value of this draft that was not null. */
 function useLastGood<T>(name: string, value: T | null): T | null {
   const [last, setLast] = useState({ name, value });
@@ -199,7 +227,7 @@ const MOST_BYTES = 2 * 1024 * 1024;
 function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () => void }) {
   const { address } = useOrrery();
   const words = useBuilderWords();
-  const { all, unsaved, deleted } = useDrafts();
+  const { all, unsaved, deleted, passed } = useDrafts();
   const [copied, copy] = useCopy();
   const [link, setLink] = useState({ of: '', url: '' });
   const [unread, setUnread] = useState('');
@@ -221,7 +249,8 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
     const text = file.size > MOST_BYTES ? null : await file.text().catch(() => null);
     const isText = text !== null && !text.includes('\0');
     setUnread(isText ? '' : file.name);
-    if (isText) adopt({ name: file.name.replace(/(?<=.)\.\w+$/, ''), text });
+    if (isText && isManifests(text)) await addManifests([file]);
+    else if (isText) adopt({ name: file.name.replace(/(?<=.)\.\w+$/, ''), text });
   }
 
   return (
@@ -269,6 +298,11 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
           {words.run}
         </button>
       </div>
+      {passed.length > 0 && (
+        <p className="bd-note" role="status">
+          {words.passed(passed.slice(0, 5).join(', '))}
+        </p>
+      )}
       <div className="bd-alerts" role="alert">
         {unsaved.length > 0 && <p>{words.unsaved(unsaved.join(', '))}</p>}
         {unread !== '' && <p>{words.unreadable(unread)}</p>}
@@ -287,6 +321,64 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
         )}
       </div>
     </>
+  );
+}
+
+function ManifestsMenu() {
+  const words = useBuilderWords();
+  const [isOpen, setOpen] = useState(false);
+  function choose(isFolder: boolean): void {
+    const chooser = Object.assign(document.createElement('input'), {
+      type: 'file',
+      multiple: true,
+      accept: '.yaml,.yml,.json',
+      webkitdirectory: isFolder,
+      onchange: () => void addManifests([...(chooser.files ?? [])]),
+    }) as HTMLInputElement;
+    chooser.click();
+    setOpen(false);
+  }
+  return (
+    <Menu label={words.addManifests} title={words.manifestsAre} isOpen={isOpen} onOpen={setOpen}>
+      <div className="menu-list">
+        <button type="button" onClick={() => choose(false)}>
+          {words.files}
+        </button>
+        <button type="button" onClick={() => choose(true)}>
+          {words.folder}
+        </button>
+      </div>
+    </Menu>
+  );
+}
+
+/** A shipped scenario as a new draft. */
+function StartFrom({ onChosen }: { readonly onChosen: () => void }) {
+  const { library } = useOrrery();
+  const words = useBuilderWords();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [entries, setEntries] = useState<readonly CatalogueEntry[]>([]);
+  useEffect(() => void library.list().then(setEntries), [library]);
+  async function fork(name: string): Promise<void> {
+    const text = await library.text(name);
+    if (text !== null) adopt({ name, text });
+    onChosen();
+  }
+  return (
+    <select
+      aria-label={words.startFrom}
+      value=""
+      onChange={({ target }) => void fork(target.value)}
+    >
+      <option value="" disabled>
+        {words.startFrom}
+      </option>
+      {entries.map(({ id, title }) => (
+        <option key={id} value={id}>
+          {title[lang]}
+        </option>
+      ))}
+    </select>
   );
 }
 
@@ -327,6 +419,7 @@ function DraftMenu({
         )}
         <div className="menu-list">
           {item(words.newDraft, () => begin(words.blank))}
+          <StartFrom onChosen={() => setOpen(false)} />
           {item(words.duplicate, () => keepBeside(draft))}
           {item(words.openFile, () => chooser.current?.click())}
           {all.has(draft.name) && item(words.remove, () => remove(words.blank))}

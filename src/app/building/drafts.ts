@@ -1,4 +1,7 @@
 import { create } from 'zustand';
+import type { RunInput } from '../../scenario/types';
+import type { Store } from '../../store/store';
+import { isManifests, textsOf } from '../manifests/documents';
 
 /**
  * The viewer's drafts. Each has a key of its own in the browser's storage, so that two tabs never write over each
@@ -15,10 +18,16 @@ interface Shelf {
   readonly all: ReadonlyMap<string, string>;
   /** A new one is not among them before it is touched. */
   readonly open: Draft;
+  /** Counts up when another draft is opened; a new name makes no other draft. */
+  readonly turn: number;
   /** Names of those that live in this page only. */
   readonly unsaved: readonly string[];
   /** The one that can be brought back. */
   readonly deleted: Draft | null;
+  /** Files that came with the last manifests, and were none. */
+  readonly passed: readonly string[];
+  /** The text that was run last, and what has become of its run. */
+  readonly ran: { readonly text: string; readonly input: RunInput } | null;
 }
 
 const KEY = 'orrery.draft/';
@@ -27,8 +36,11 @@ const LAST = 'orrery.lastDraft';
 export const useDrafts = create<Shelf>(() => ({
   all: new Map(),
   open: { name: '', text: '' },
+  turn: 0,
   unsaved: [],
   deleted: null,
+  passed: [],
+  ran: null,
 }));
 const { getState, setState } = useDrafts;
 
@@ -67,13 +79,13 @@ export function resume(blank: string): void {
 export function openDraft(name: string): void {
   const text = getState().all.get(name);
   if (text === undefined) return;
-  setState({ open: { name, text } });
+  setState(({ open, turn }) => ({ open: { name, text }, turn: turn + Number(name !== open.name) }));
   guarded(() => sessionStorage.setItem(LAST, name));
   guarded(() => localStorage.setItem(LAST, name));
 }
 
 export function begin(blank: string): void {
-  setState({ open: { name: freeName('my-cluster'), text: blank } });
+  setState(({ turn }) => ({ open: { name: freeName('my-cluster'), text: blank }, turn: turn + 1 }));
 }
 
 /** A fork, a file or a link never replaces a draft; one that is here already is opened. */
@@ -96,11 +108,39 @@ export function keep({ name, text }: Draft): void {
   openDraft(name);
 }
 
+/** Behind the open draft, as they are written: its run applies them first. */
+export async function addManifests(files: readonly (File | FileSystemEntry)[]): Promise<void> {
+  const { texts, passed } = await textsOf(files, new AbortController().signal, () => {});
+  const { name, text } = getState().open;
+  const taken = texts.filter((one) => isManifests(one.text));
+  const behind = taken.map(
+    (one) => `---\n# ${one.name}\n${one.text.replace(/^---\n/, '').trimEnd()}\n`,
+  );
+  if (taken.length > 0) keep({ name, text: `${text.trimEnd()}\n${behind.join('')}` });
+  setState({
+    passed: [...passed, ...texts.flatMap((one) => (taken.includes(one) ? [] : one.name))],
+  });
+}
+
+/** The stage forgets a run that is left, so this one is followed until then. */
+export function followRun(store: Store, text: string): void {
+  setState({ ran: null });
+  let followed: RunInput | undefined;
+  const unsubscribe = store.subscribe(({ run }) => {
+    if (run?.input === followed) return;
+    if (run === null || (followed && followed.scenario.id !== run.input.scenario.id))
+      return unsubscribe();
+    followed = run.input;
+    setState({ ran: { text, input: followed } });
+  });
+}
+
 export function rename(wanted: string): void {
-  const { open } = getState();
+  const { open, turn } = getState();
   if (wanted === '' || wanted === open.name) return;
   const name = freeName(wanted);
   keep({ name, text: open.text });
+  setState({ turn });
   // Where there is no room for both, the stored one is all that would outlive the page.
   const { unsaved } = getState();
   if (!unsaved.includes(name) || unsaved.includes(open.name)) forget(open.name);

@@ -25,6 +25,7 @@ export const Said = memo(
         <div className="dock-line">
           <code lang="en">{line}</code>
           <span className="dock-margin">
+            {typed.isRunning && <b>{words.isRunning}</b>}
             {said.length > 0 && (
               <button
                 type="button"

@@ -6,9 +6,9 @@ import { useAnswer, useMoment } from '../../ui/asking';
 import CodeEditor, { type CodeHandle } from '../../ui/CodeEditor';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { texts as actingTexts } from '../acting/texts';
-import { deedFor, MOST, type Text } from './documents';
+import { deedFor, MOST, type Text, textsOf } from './documents';
 import { completionsAt, hoverAt } from './fieldHelp';
-import { type Progress, rehearsed, textsOf, useVerdict, type Verdict } from './judging';
+import { type Progress, rehearsed, useVerdict, type Verdict } from './judging';
 import { texts } from './manifestTexts';
 
 /** The editor with what the cluster would say below it: for files that are applied, and for `kubectl edit`. */

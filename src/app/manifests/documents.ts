@@ -186,3 +186,55 @@ export function deedFor(
   const fits = Object.values(all).join('').length <= MOST;
   return { do: 'kubectl', command, files: fits ? all : Object.fromEntries(files) } as const;
 }
+
+/** The manifests among files and folders, in the order of their paths, but those that make a namespace first; `passed` = files that are none, or too much. */
+export async function textsOf(
+  given: readonly (File | FileSystemEntry)[],
+  signal: AbortSignal,
+  tell: (done: number) => void,
+) {
+  const [texts, passed]: [Text[], string[]] = [[], []];
+  let size = 0;
+  async function take(one: File | FileSystemEntry, isNamed: boolean): Promise<void> {
+    signal.throwIfAborted();
+    const path =
+      one instanceof File ? one.webkitRelativePath || one.name : one.fullPath.replace(/^\//, '');
+    if (/(^|\/)(\.git|node_modules)(\/|$)/.test(path)) return;
+    if (!(one instanceof File) && one.isDirectory) {
+      const reader = (one as FileSystemDirectoryEntry).createReader();
+      const more = () =>
+        new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      for (let some = await more(); some.length > 0; some = await more())
+        for (const entry of some) await take(entry, false);
+      return;
+    }
+    const file =
+      one instanceof File
+        ? one
+        : await new Promise<File>((resolve, reject) =>
+            (one as FileSystemFileEntry).file(resolve, reject),
+          );
+    // As kubectl: in a folder by its ending, by name whatever it is called.
+    const isManifest =
+      (isNamed && !path.includes('/')) || /(?<!kustomization)\.(ya?ml|json)$/.test(path);
+    if (!isManifest || size + file.size > MOST) return void passed.push(path);
+    size += file.size;
+    // It will stand in a command line.
+    const name = path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
+    tell(texts.push({ name, text: (await file.text()).replace(/\r\n?/g, '\n') }));
+  }
+  for (const one of given)
+    await take(one, true).catch(() => {
+      signal.throwIfAborted();
+      passed.push(one.name);
+    });
+  const turn = ({ name, text }: Text) => `${/^kind: *Namespace\b/m.test(text) ? 0 : 1}${name}`;
+  return { texts: texts.sort((a, b) => (turn(a) < turn(b) ? -1 : 1)), passed };
+}
+
+/** Objects of Kubernetes, with no scenario around them. */
+export function isManifests(text: string): boolean {
+  return (
+    /apiVersion"?: *"?([\w.-]+\/)?v\d/.test(text) && !/orrery\/v|kind"?: *"?Scenario/.test(text)
+  );
+}

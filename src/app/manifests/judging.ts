@@ -3,7 +3,7 @@ import type { Fate, RehearsalAsk, Rehearsed } from '../../components/kubectl/cli
 import type { Player } from '../../player/types';
 import { useMoment } from '../../ui/asking';
 import { useOrrery } from '../../ui/orrery';
-import { type Finding, findingsOf, MOST, type Piece, type Text } from './documents';
+import { type Finding, findingsOf, type Piece, type Text } from './documents';
 import type { ReadingNews } from './manifestThread';
 
 /** From texts to what the cluster on screen would say to them: read in a thread, rehearsed by the player. */
@@ -157,47 +157,4 @@ export function useVerdict(texts: readonly Text[], line: string | undefined, isW
     };
   }, [session, texts, line, isWanted, moment]);
   return { verdict, progress };
-}
-
-/** The manifests among files and folders, in the order of their paths; `passed` = files that are none, or too much. */
-export async function textsOf(
-  given: readonly (File | FileSystemEntry)[],
-  signal: AbortSignal,
-  tell: (done: number) => void,
-) {
-  const [texts, passed]: [Text[], string[]] = [[], []];
-  let size = 0;
-  async function take(one: File | FileSystemEntry, isNamed: boolean): Promise<void> {
-    signal.throwIfAborted();
-    const path =
-      one instanceof File ? one.webkitRelativePath || one.name : one.fullPath.replace(/^\//, '');
-    if (/(^|\/)(\.git|node_modules)(\/|$)/.test(path)) return;
-    if (!(one instanceof File) && one.isDirectory) {
-      const reader = (one as FileSystemDirectoryEntry).createReader();
-      const more = () =>
-        new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-      for (let some = await more(); some.length > 0; some = await more())
-        for (const entry of some) await take(entry, false);
-      return;
-    }
-    const file =
-      one instanceof File
-        ? one
-        : await new Promise<File>((resolve, reject) =>
-            (one as FileSystemFileEntry).file(resolve, reject),
-          );
-    // As kubectl: in a folder by its ending, by name whatever it is called.
-    const isManifest = (isNamed && !path.includes('/')) || /\.(ya?ml|json)$/.test(path);
-    if (!isManifest || size + file.size > MOST) return void passed.push(path);
-    size += file.size;
-    // It will stand in a command line.
-    const name = path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
-    tell(texts.push({ name, text: (await file.text()).replace(/\r\n?/g, '\n') }));
-  }
-  for (const one of given)
-    await take(one, true).catch(() => {
-      signal.throwIfAborted();
-      passed.push(one.name);
-    });
-  return { texts: texts.sort((a, b) => (a.name < b.name ? -1 : 1)), passed };
 }

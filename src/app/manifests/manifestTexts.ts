@@ -28,7 +28,8 @@ const en = {
   unchanged: 'Nothing is changed yet.',
   refused: 'This cannot be saved yet.',
   unanswered: 'No dry run: the cluster gives no answer at this instant.',
-  passed: (names: string) => `Not read (no YAML or JSON, or more than 4 MB in all): ${names}`,
+  passed: (names: string) =>
+    `Not read (no YAML or JSON, a kustomization, or more than 4 MB in all): ${names}`,
   tooLate: 'The run ends before kubectl would be through. Go back, then apply.',
   tooLarge: 'One command takes 4 MB at the most. Remove some of it.',
   more: (count: number) => `and ${count} more`,
@@ -42,7 +43,7 @@ const en = {
   all: 'All',
   portable: 'Leave out what the cluster fills in and makes, so that it can be applied again',
   counted: (count: number, leftOut: number) =>
-    `${objects(count)}${leftOut === 0 ? '' : `; ${leftOut} left out that the cluster makes by itself`}`,
+    `${objects(count)}${leftOut === 0 ? '' : `; ${leftOut} left out that the cluster makes by itself. What you changed on those is left out too, such as labels and taints of nodes; pods lose their nodeName`}`,
   shortened: 'The beginning. The copy and the file have all of it.',
   copy: { idle: 'Copy', copied: 'Copied', failed: 'Not copied' },
   download: 'Download',
@@ -74,7 +75,8 @@ const ko: typeof en = {
   unchanged: '아직 바꾼 것이 없어요.',
   refused: '아직 저장할 수 없어요.',
   unanswered: '지금은 클러스터가 응답하지 않아서 드라이 런을 못 했어요.',
-  passed: (names) => `읽지 않은 파일(YAML이나 JSON이 아니거나 모두 합쳐 4 MB 초과): ${names}`,
+  passed: (names) =>
+    `읽지 않은 파일(YAML이나 JSON이 아님, kustomization, 또는 모두 합쳐 4 MB 초과): ${names}`,
   tooLate: 'kubectl이 끝나기 전에 실행이 끝나요. 뒤로 간 다음에 적용해 보세요.',
   tooLarge: '명령 하나에는 4 MB까지만 담을 수 있어요. 일부를 빼 주세요.',
   more: (count) => `외 ${count}개`,
@@ -88,7 +90,7 @@ const ko: typeof en = {
   all: '전체',
   portable: '다시 적용할 수 있도록 클러스터가 채우거나 만든 것은 빼기',
   counted: (count, leftOut) =>
-    `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요`}`,
+    `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요. 노드의 레이블과 테인트처럼 거기에 직접 바꾼 것도 함께 빠지고, 파드의 nodeName도 빠져요`}`,
   shortened: '앞부분만 보여요. 복사하거나 내려받으면 전부 들어 있어요.',
   copy: { idle: '복사', copied: '복사했어요', failed: '복사하지 못했어요' },
   download: '내려받기',

@@ -4,10 +4,11 @@ import { formatLink, parseLink } from '../../link/link';
 import { holdsLink, repairLink } from '../../link/repair';
 import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
-import { PENDING } from '../../store/place';
+import { BUILDER, PENDING } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
 import type { Incoming, Lang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { isManifests } from '../manifests/documents';
 import { Modal } from '../shell/Modal';
 
 /** A stranger's file: opened when it is right, else shown with what is wrong, where it can be put right. */
@@ -49,7 +50,16 @@ function heirOf(store: Store, { name, text, files = [] }: Incoming) {
   const isDump =
     isForPending(text) && /allocatable|nodes are available/.test(text) && view.manifests === null;
   if (isOnKube && isManifest && !isDump && !SCENARIO.test(text)) return toEditor;
-  return isForPending(text) ? handOver : null;
+  if (isForPending(text)) return handOver;
+  const isFolder = files.length > 1 || files.some((one) => 'isDirectory' in one && one.isDirectory);
+  return (isFolder && !SCENARIO.test(text)) || isManifests(text) ? toBuilder : null;
+}
+
+/** They need a cluster. */
+function toBuilder(store: Store, { name, text, files = [] }: Incoming): void {
+  const all = files.length > 0 ? files : [new File([text], name || 'pasted.yaml')];
+  changeView(store, { incoming: null, handed: { name, text, files: all } });
+  window.location.hash = BUILDER.link;
 }
 
 function toEditor(store: Store, arrived: Incoming): void {

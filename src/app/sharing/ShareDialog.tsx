@@ -57,6 +57,15 @@ function Forms({ link }: { readonly link: Link }) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const own = useOrreryState(({ place }) => place.page === 'lesson') ? words.inLesson : null;
   const isForFiles = useOrreryState(({ view }) => typeof view.shareOpen === 'string');
+  const input = useOrreryState(({ run }) => run?.input);
+  const isOwn = link.route.kind !== 'scenario';
+  const hasSecret = useMemo(
+    () =>
+      /kind\W{1,6}Secret\b|create secret/.test(
+        JSON.stringify(isOwn ? input : input?.actions) ?? '',
+      ),
+    [input, isOwn],
+  );
   const [what, setWhat] = useState<What>(isForFiles ? 'along' : 'moment');
   const ref = useRef<HTMLDivElement>(null);
   // L and Enter copy the link.
@@ -78,6 +87,11 @@ function Forms({ link }: { readonly link: Link }) {
         ))}
       </fieldset>
       <p className="look share-about">{own?.about[what] ?? words.about[what]}</p>
+      {hasSecret && (
+        <p role="note">
+          <b>{words.secret}</b>
+        </p>
+      )}
       {what === 'along' ? (
         <TakeAlong />
       ) : what === 'file' ? (

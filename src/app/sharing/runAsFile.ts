@@ -1,7 +1,9 @@
 import { writtenDuration } from '../../components/values';
 import { endOf } from '../../scenario/runEnd';
+import type { RunInput } from '../../scenario/types';
 import { BUILDER } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
+import type { Lang } from '../../store/view';
 import { later } from '../../ui/later';
 import type { Library } from '../gallery/library';
 import { texts } from './texts';
@@ -23,13 +25,20 @@ export async function fileOfRun(
       ? await library.text(route.id)
       : await asWritten(route.document as object, view.source);
   if (source === null) throw new Error(`there is no scenario ${run.input.scenario.id}`);
+  return fileWith(source, { ...run.input, ...(!withChanges && { actions: [] }) }, view.lang);
+}
+
+/** `source` = the text or the document that the run was made of. */
+export async function fileWith(
+  source: string | object,
+  { scenario, seed, actions }: RunInput,
+  lang: Lang,
+): Promise<string> {
   const { withActions } = await writer();
-  const actions = withChanges ? run.input.actions : [];
-  const comment = texts[view.lang].comment(actions.length);
-  const { seed, scenario } = run.input;
+  const comment = texts[lang].comment(actions.length);
   // Lines of the console have made the run longer.
   const end = endOf(scenario, actions);
-  const fields = end > scenario.until ? { until: writtenDuration(end) } : {};
+  const fields = end > scenario.until ? { until: writtenDuration(Math.ceil(end / 1e6) * 1e6) } : {};
   return withActions(source, { seed, actions, comment, fields });
 }
 

@@ -20,7 +20,9 @@ export function rowsOfMarks(part: Element): Rows {
   const rows = [...part.querySelectorAll(MARKS)].map((mark) =>
     ['data-entity', 'data-state', 'aria-label'].map((name) => mark.getAttribute(name) ?? ''),
   );
-  return [['entity', 'state', 'description'], ...rows];
+  // One thing may be drawn as several marks.
+  const once = new Map(rows.map((row) => [row.join('\n'), row]));
+  return [['entity', 'state', 'description'], ...once.values()];
 }
 
 export async function rowsOfTable(table: Element): Promise<Rows> {

@@ -32,6 +32,8 @@ interface ShareTexts {
   readonly download: string;
   readonly saved: (name: string) => string;
   readonly fileFailed: string;
+  readonly secret: string;
+  readonly linkComing: string;
   readonly linkFailed: string;
   readonly fileInstead: string;
   readonly run: (name: string) => string;
@@ -90,6 +92,7 @@ const en: ShareTexts = {
   download: 'Download file',
   saved: (name) => `${name} is saved.`,
   fileFailed: 'The file could not be made.',
+  secret: 'This run has a Secret. Link, file and trace hold its values, readable for anybody.',
   linkComing: 'Making the link…',
   linkFailed: 'The link could not be made: the run is not there.',
   fileInstead: 'Take the file instead',
@@ -155,6 +158,8 @@ const ko: ShareTexts = {
   download: '파일 내려받기',
   saved: (name) => `${name} 파일을 저장했어요.`,
   fileFailed: '파일을 만들지 못했어요.',
+  secret:
+    '이 실행에는 시크릿이 있어요. 링크, 파일, 트레이스에 그 값이 그대로 담겨 누구나 읽을 수 있어요.',
   linkComing: '링크를 만드는 중…',
   linkFailed: '링크를 만들지 못했어요. 실행이 없어요.',
   fileInstead: '파일로 받기',

@@ -109,6 +109,7 @@ export function commandIn(
   for (let length = Math.min(3, positions.length); length > 0; length -= 1) {
     const own = positions.slice(0, length);
     const name = own.map((i) => words[i]).join(' ');
+    if (Object.hasOwn(LEFT_OUT, name)) return null;
     const command = KUBECTL_COMMANDS.find(
       (one) => one.name === name || one.aliases?.includes(name),
     );
@@ -119,11 +120,13 @@ export function commandIn(
 
 /** Help, a family without its member, what is left out, or a slip. */
 function strange(words: readonly string[], { out, err }: Machine): number {
-  const [first = 'help', second] = positionsOfNames(words).map((i) => words[i]);
+  const [first = 'help', second, third] = positionsOfNames(words).map((i) => words[i]);
   const family = KUBECTL_COMMANDS.filter(
     ({ name }) => first === 'help' || name.startsWith(`${first} `),
   );
-  const lacked = [`${first} ${second}`, first].find((name) => Object.hasOwn(LEFT_OUT, name));
+  const lacked = [`${first} ${second} ${third}`, `${first} ${second}`, first].find((name) =>
+    Object.hasOwn(LEFT_OUT, name),
+  );
   if (lacked !== undefined) notModelled(`kubectl ${lacked}`, LEFT_OUT[lacked]);
   if (family.length > 0 && (first === 'help' || second === undefined)) {
     const width = Math.max(...family.map(({ name }) => name.length));
@@ -171,12 +174,7 @@ function parsed({ name: command, flags, lacks = [] }: KubectlCommand, words: rea
       isLong ? one[0] === name : one.length === 3 && one[1] === name,
     );
     if (flag === undefined && [...lacks, ...GLOBALS_LACKED].includes(name))
-      notModelled(
-        `${isLong ? '--' : '-'}${name} of kubectl ${command}`,
-        ['k', 'kustomize'].includes(name)
-          ? 'render it with kustomize, and drop the result on the page'
-          : 'leave it out',
-      );
+      notModelled(`${isLong ? '--' : '-'}${name} of kubectl ${command}`, remedyFor(command, name));
     if (flag === undefined)
       return usageError(
         isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${name}' in ${word}`,
@@ -202,4 +200,12 @@ function parsed({ name: command, flags, lacks = [] }: KubectlCommand, words: rea
     values.set(long, [...(values.get(long) ?? []), value]);
   }
   return { args, rest: queue, values };
+}
+
+function remedyFor(command: string, flag: string): string {
+  if (['k', 'kustomize'].includes(flag))
+    return 'render it with kustomize, and drop the result on the page';
+  return command === 'run' && /^(rm|i|t|stdin|tty|attach)$/.test(flag)
+    ? 'containers run no shell here, so there is nothing to attach to'
+    : 'leave it out';
 }

@@ -126,9 +126,7 @@ function* played(
       ? differenceOf(before(manifest), after(manifest))
       : [];
     const gaps =
-      said === ''
-        ? []
-        : unmodelledOf(after(manifest) ?? manifest, history.input.scenario.cluster.kube);
+      said === '' ? [] : unmodelledOf(after(manifest) ?? manifest, history.watched.cluster.kube);
     const remarks = gaps.map(({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`);
     return { said, errors, warnings: [...lines.filter(isWarning), ...remarks], difference };
   });
