@@ -17,7 +17,7 @@ test('a pasted text is taken apart as a shell would', () => {
   ].join('\n');
   expect(linesIn(text, 'kubectl')).toMatchObject([
     { tool: 'kubectl', command: 'kubectl get   pods' },
-    { command: 'cat  | kubectl apply -f -', stdin: "note: it's # no comment\n" },
+    { command: 'cat | kubectl apply -f -', stdin: "note: it's # no comment\n" },
     { tool: 'etcdctl', command: 'etcdctl get a' },
   ]);
 });
