@@ -31,7 +31,8 @@ const en = {
   manifestsAre: 'They stand behind the scenario, and are applied when it starts',
   files: 'Files…',
   folder: 'A folder…',
-  passed: (names: string) => `Not added, since no manifest: ${names}`,
+  passed: (names: string) =>
+    `Not added: ${names}. Only manifests are; render Kustomize and Helm first.`,
   doneInRun: (count: number) => `What you did in the run (${count}) is not in this draft.`,
   keepDone: 'Write it into the draft',
   openFile: 'Open a file…',
@@ -113,7 +114,8 @@ const ko: typeof en = {
   manifestsAre: '시나리오 뒤에 붙고, 실행을 시작할 때 적용돼요',
   files: '파일…',
   folder: '폴더…',
-  passed: (names) => `매니페스트가 아니어서 추가하지 않았어요: ${names}`,
+  passed: (names) =>
+    `추가하지 않았어요: ${names}. 매니페스트만 추가돼요. Kustomize와 Helm은 먼저 렌더링하세요.`,
   doneInRun: (count) => `실행 중에 한 일 ${count}건은 이 초안에 없어요.`,
   keepDone: '초안에 써 넣기',
   openFile: '파일 열기…',

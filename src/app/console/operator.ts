@@ -117,6 +117,8 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
   // As a link is judged: what becomes a deed here comes back from there.
   const [finding] = checkAction(action, known, []);
   if (finding !== undefined) return refuse(finding.message, finding.remedy);
+  const blocking = tool === 'kubectl' ? await waitForLast(orrery) : null;
+  if (blocking !== null) return refuse(words.blocks(blocking), words.blocksRemedy);
   // Events to come may take the numbers of those that were put away in another future.
   const { step } = store.getState().instant;
   seat.setState(({ cleared }) => ({ tool, cleared: cleared.filter((event) => event < step) }));
@@ -129,6 +131,7 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
   if (tool === 'kubectl' && isTyped && (at === 0 || at === endedAt))
     await jump(orrery, at + TYPING);
   await act(orrery, action);
+  addressWithout = window.location.hash;
   const isAwaited = /\bsleep\b/.test(command) || seat.getState().waiting.length > 0;
   const end = await session.query('ending', { tool, within: isAwaited ? FOR_EVER : PROMPT });
   if (end === null) return follow(orrery, tool);
@@ -136,6 +139,28 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
   endedAt = end;
   if (wasPlaying) session.play();
 }
+
+/**
+ * As a terminal does, but for a watch. Else `rollout status` would tell, in its old place, the success of a later line.
+ * Returns the line that does not end in this run.
+ */
+async function waitForLast(orrery: Orrery): Promise<string | null> {
+  const { session } = orrery;
+  const last = (await session.query('transcript', { tool: 'kubectl' })).at(-1);
+  if (!last?.isRunning || last.who !== '' || /\s(-[A-Za-z]*w|--watch\S*)(\s|$)/.test(last.line))
+    return null;
+  const end = await session.query('ending', { tool: 'kubectl', within: FOR_EVER });
+  if (end === null) return last.line;
+  session.pause();
+  await jump(orrery, end);
+  return null;
+}
+
+/** The address takes a line up only when the clock has stood for a moment; until then a reload would lose it. */
+let addressWithout: string | null = null;
+globalThis.window?.addEventListener('beforeunload', (event) => {
+  if (window.location.hash === addressWithout) event.preventDefault();
+});
 
 /** The editor makes the deed, if there is one. Lines behind it wait, as they do in a terminal. */
 async function untilEdited({ store, session }: Orrery): Promise<void> {
