@@ -19,12 +19,10 @@ export const SHIPPED: readonly Scenario[] = readdirSync('public/scenarios')
 
 /** The seeds that must stay good, beside each scenario's own. */
 export const SEEDS = [1, 7, 42];
-/** Of a run with Kubernetes every day one of them is played. */
-export const KUBE_SEEDS = process.env.ORRERY_FULL === '1' ? SEEDS : [7];
 /** A laboratory's run is long: every day one of its seeds is run, all of them by `npm run test:full`. */
 export function seedsOf({ seed, cluster }: Scenario): number[] {
   if (cluster.lab !== null && process.env.ORRERY_FULL !== '1') return [seed];
-  return [...new Set([...(cluster.kube === null ? SEEDS : KUBE_SEEDS), seed])];
+  return [...new Set([...SEEDS, seed])];
 }
 
 /** A run with its branches. */
