@@ -99,8 +99,8 @@ lesson:
         - text: { en: It adds e4 as a fourth, ko: e4를 네 번째로 추가해요 }
           if: { path: etcd.voters, equals: 4 }
           because:
-            en: Not while a member is dead.
-            ko: 죽은 멤버가 있는 동안에는 안 돼요.
+            en: With e3 dead, that would cost the majority.
+            ko: e3이 죽어 있어서 과반수를 잃게 돼요.
         - text: { en: It puts e4 in e3's place, ko: e3 자리에 e4를 넣어요 }
           if: { path: clients.we.last.outcome, equals: ok }
           because:
@@ -116,8 +116,8 @@ lesson:
       - en: etcd refuses.
         ko: etcd는 거절해요.
         when: { moment: add-told }
-      - en: Four would need three. If e4 failed to start, all would stop.
-        ko: 넷이면 과반수는 셋이라, e4가 안 켜지면 다 멈춰요.
+      - en: Of four, three must run, and only two do. Writes would stop.
+        ko: 넷이면 셋이 필요한데 둘만 돌아서 쓰기가 멈춰요.
         when: { moment: add-told }
     noteRef: E5
   - stop: { moment: remove-told }
@@ -206,7 +206,7 @@ closing:
     en: "e3 exits at once: etcd knows it as a member that has run before. The others count on its votes and on x=1 being there, and it has forgotten both. Only a new member may begin empty."
     ko: "e3은 곧바로 종료해요. etcd는 e3을 이미 돌던 멤버로 알거든요. 다른 멤버들은 e3이 한 투표와 x=1을 믿는데 e3은 둘 다 잊었어요. 빈 채로 시작할 수 있는 건 새 멤버뿐이에요."
   deeds:
-    - label: { en: Start e3 before it is removed, ko: 제거 전으로 돌아가 e3 켜기 }
+    - label: { en: Go back to e3’s death and start it, ko: e3이 죽은 때로 돌아가 켜기 }
       at: 8500ms
       after: 1s
       rests: true

@@ -125,10 +125,10 @@ lesson:
     wait: 1250ms
     facts: { disk: { between: [second-begun, second-saved] } }
     clauses:
-      - en: Now e1's disk needs {disk} for a write.
-        ko: 이제 e1의 디스크는 저장에 {disk} 걸려요.
-      - en: The followers have more patience than that; only the “ok” is late.
-        ko: 그 정도는 팔로워가 기다려 줘요. “ok”만 늦어져요.
+      - en: Now e1 saves for {disk}, and is silent meanwhile.
+        ko: 이제 e1은 {disk} 동안 저장하느라 조용해요.
+      - en: Followers wait a second or two, so only the “ok” is late.
+        ko: 팔로워는 일이 초 기다려 줘서 “ok”만 늦어요.
         when: { moment: second-told }
   - stop: { moment: third-begun, plus: 20ms }
     from: { moment: third }
@@ -188,27 +188,27 @@ lesson:
     fly: [{ type: Response }]
     wait: 1800ms
     clauses:
-      - en: A majority had x=3 long ago; only now can e1 say “ok”.
-        ko: x=3은 진작 과반수에 있었지만 e1은 이제야 “ok”를 보내요.
+      - en: The writer had asked e1, so its “ok” waited for e1's disk.
+        ko: e1에게 보낸 쓰기라서 “ok”도 e1의 디스크를 기다렸어요.
         when: { moment: third-told }
-      - en: It is a follower now.
+      - en: e1 is a follower now.
         ko: 이제 e1은 팔로워예요.
         when: { moment: third-told }
     ask:
       kind: choice
       at: clients
       question:
-        en: And a write to the new leader?
-        ko: 다음 쓰기를 새 리더에게 보내면요?
+        en: How long will a write to the new leader take?
+        ko: 새 리더에게 쓰면 얼마나 걸릴까요?
       reveal: { moment: fourth-told }
       facts: { took: { between: [fourth, fourth-told] } }
       options:
-        - text: { en: It waits for e1's disk, ko: e1의 디스크를 기다려요 }
+        - text: { en: As long as e1's disk, ko: e1의 디스크를 기다려요 }
           if: { fact: took, above: 100 }
           because:
             en: A write needs a majority, not everybody.
             ko: 쓰기에는 모두가 아니라 과반수만 있으면 돼요.
-        - text: { en: It is as fast as at first, ko: 처음처럼 빨라요 }
+        - text: { en: As short as at first, ko: 처음처럼 빨라요 }
           because: { en: In this run it was not., ko: 이번 실행에서는 아니었어요. }
   - stop: { moment: fourth-told }
     from: { moment: fourth }
@@ -231,8 +231,8 @@ closing:
     ko: 디스크를 너무 오래 기다리는 리더는 죽은 것으로 여겨져요. 느린 팔로워 하나는 괜찮아요.
   note: ""
   card:
-    en: "Kubernetes saves every change in etcd. With a disk this slow, etcd logs `slow fdatasync`."
-    ko: "쿠버네티스의 모든 변경이 etcd에 저장돼요. 디스크가 이만큼 느리면 로그에 `slow fdatasync`가 찍혀요."
+    en: "Kubernetes saves every change in etcd. With a disk this slow, etcd warns of slow saving: `slow fdatasync`."
+    ko: "쿠버네티스의 모든 변경이 etcd에 저장돼요. 디스크가 이만큼 느리면 저장이 느리다는 경고 `slow fdatasync`가 찍혀요."
   challenge:
     en: Give e1 a fast disk again. Does it get its lead back?
     ko: e1에 다시 빠른 디스크를 주세요. 리더 자리를 되찾을까요?

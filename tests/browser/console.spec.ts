@@ -64,6 +64,16 @@ test('lines stay on one branch, outlast the document, and replay from the link',
   await expect(outputs(page)).toHaveCount(2);
 });
 
+test('a line waits for the one before, which so cannot tell of its success', async ({ page }) => {
+  await open(page, '#/s/playground?lang=en');
+  await type(page, 'kubectl create deployment web --image=nginx:broken');
+  await type(page, 'kubectl rollout status deploy/web --timeout=5s');
+  await type(page, 'kubectl rollout status deploy/web');
+  await expect(outputs(page).nth(1)).toContainText('timed out waiting for the condition');
+  await type(page, 'kubectl set image deploy/web nginx=nginx');
+  await expect(page.locator('[data-refused]')).toContainText('deploy/web has not ended');
+});
+
 test("etcdctl shows the scenario's commands, what a watch hears, and a refusal", async ({
   page,
 }) => {

@@ -95,7 +95,7 @@ export function ApplyBench({
   }, [arrived, setDrafts]);
 
   const chooser = (label: string, more: object) => (
-    <label className="bench-file">
+    <label className="file-button">
       {label}
       <input
         type="file"

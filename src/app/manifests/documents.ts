@@ -232,9 +232,10 @@ export async function textsOf(
   return { texts: texts.sort((a, b) => (turn(a) < turn(b) ? -1 : 1)), passed };
 }
 
+/** It says that it is one, be it right or not. */
+export const SCENARIO = /orrery\/v|kind"?: *"?Scenario/;
+
 /** Objects of Kubernetes, with no scenario around them. */
 export function isManifests(text: string): boolean {
-  return (
-    /apiVersion"?: *"?([\w.-]+\/)?v\d/.test(text) && !/orrery\/v|kind"?: *"?Scenario/.test(text)
-  );
+  return /apiVersion"?: *"?([\w.-]+\/)?v\d/.test(text) && !SCENARIO.test(text);
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Fate, RehearsalAsk, Rehearsed } from '../../components/kubectl/cli/rehearsal';
+import { spareThread } from '../../player/spareThread';
 import type { Player } from '../../player/types';
 import { useMoment } from '../../ui/asking';
 import { useOrrery } from '../../ui/orrery';
@@ -8,27 +9,20 @@ import type { ReadingNews } from './manifestThread';
 
 /** From texts to what the cluster on screen would say to them: read in a thread, rehearsed by the player. */
 
-/** It comes with this code: by the time of the first file there may be no network. */
-let waiting: Worker | null = start();
-
-function start(): Worker {
-  const worker = new Worker(new URL('./manifestThread.ts', import.meta.url), {
-    type: 'module',
-    name: 'orrery-manifests',
-  });
-  worker.onerror = () => {
-    waiting = null;
-  };
-  return worker;
-}
+const spare = spareThread(
+  () =>
+    new Worker(new URL('./manifestThread.ts', import.meta.url), {
+      type: 'module',
+      name: 'orrery-manifests',
+    }),
+);
 
 function read(
   texts: readonly Text[],
   signal: AbortSignal,
   tell: (done: number) => void,
 ): Promise<readonly Piece[]> {
-  const worker = waiting ?? start();
-  waiting = null;
+  const worker = spare.take();
   return new Promise((resolve, reject) => {
     function end(why: string): void {
       worker.terminate();
@@ -43,7 +37,7 @@ function read(
     worker.onmessage = ({ data }: MessageEvent<ReadingNews>) => {
       if (typeof data === 'number') return tell(data);
       signal.removeEventListener('abort', cancel);
-      waiting = worker;
+      spare.keep(worker);
       resolve(data);
     };
     worker.postMessage(texts.map(({ name, text }) => ({ name, text })));

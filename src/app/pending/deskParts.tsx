@@ -68,7 +68,7 @@ export function FileButton({
   readonly children: ReactNode;
 }) {
   return (
-    <label className="btn wp-file">
+    <label className="btn file-button">
       {children}
       <input
         type="file"

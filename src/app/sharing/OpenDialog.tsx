@@ -8,7 +8,7 @@ import { BUILDER, PENDING } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
 import type { Incoming, Lang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { isManifests } from '../manifests/documents';
+import { isManifests, SCENARIO } from '../manifests/documents';
 import { Modal } from '../shell/Modal';
 
 /** A stranger's file: opened when it is right, else shown with what is wrong, where it can be put right. */
@@ -65,8 +65,6 @@ function toBuilder(store: Store, { name, text, files = [] }: Incoming): void {
 function toEditor(store: Store, arrived: Incoming): void {
   changeView(store, { incoming: null, manifests: { kind: 'apply', arrived } });
 }
-
-const SCENARIO = /orrery\/v|kind"?: *"?Scenario/;
 
 /** A cluster's nodes or a scheduler's message, without a scenario around them, have a page of their own. */
 function isForPending(text: string): boolean {
@@ -159,7 +157,7 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
         <button type="submit" className="btn primary" disabled={text.trim() === ''}>
           {words.open}
         </button>
-        <label className="btn opening-file">
+        <label className="btn file-button">
           {words.choose}
           <input
             type="file"

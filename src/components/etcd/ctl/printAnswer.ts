@@ -240,34 +240,21 @@ export function printStatus(heard: readonly AtEndpoint[], { format, release }: P
   );
   if (format === 'json')
     return json(
-      all.map(
-        ({
-          endpoint,
-          answer,
-          dbSize,
-          leader,
-          raftIndex,
-          raftTerm,
-          raftAppliedIndex,
-          errors,
-          dbSizeInUse,
-          isLearner,
-        }) => ({
-          Endpoint: endpoint,
-          Status: lean({
-            header: header(answer),
-            version,
-            dbSize,
-            leader: decimal(leader),
-            raftIndex,
-            raftTerm,
-            raftAppliedIndex,
-            errors,
-            dbSizeInUse,
-            isLearner,
-          }),
+      all.map((one) => ({
+        Endpoint: one.endpoint,
+        Status: lean({
+          header: header(one.answer),
+          version,
+          dbSize: one.dbSize,
+          leader: decimal(one.leader),
+          raftIndex: one.raftIndex,
+          raftTerm: one.raftTerm,
+          raftAppliedIndex: one.raftAppliedIndex,
+          errors: one.errors,
+          dbSizeInUse: one.dbSizeInUse,
+          isLearner: one.isLearner,
         }),
-      ),
+      })),
     );
   if (format === 'fields')
     return all

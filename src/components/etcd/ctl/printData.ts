@@ -152,7 +152,8 @@ export function json(value: unknown): string {
   return marked.replace(/\{"digits":"(\d+)"\}/g, '$1');
 }
 
-function base64(text: string): string {
+/** Of the text's UTF-8. */
+export function base64(text: string): string {
   return btoa(
     Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''),
   );

@@ -9,6 +9,7 @@ export interface RaftTexts {
   readonly learner: string;
   readonly leaderOf: (term: number) => string;
   readonly leadsFor: (ms: string) => string;
+  readonly slowDisk: (ms: string) => string;
   readonly quorumCheck: (ms: string) => string;
   readonly firesIn: (ms: string) => string;
   readonly majority: (have: number, all: number, enough: boolean) => string;
@@ -89,6 +90,7 @@ const en: RaftTexts = {
   learner: 'learner',
   leaderOf: (term) => `leader, term ${term}`,
   leadsFor: (ms) => `for ${ms}`,
+  slowDisk: (ms) => `slow disk: ${ms}`,
   quorumCheck: (ms) => `quorum check in ${ms}`,
   firesIn: (ms) => `timer fires in ${ms}`,
   majority: (have, all, enough) => `${have} of ${all}, ${enough ? 'majority' : 'no majority'}`,
@@ -165,6 +167,7 @@ const ko: RaftTexts = {
   learner: '러너(learner)',
   leaderOf: (term) => `리더, 임기 ${term}`,
   leadsFor: (ms) => `${ms}째`,
+  slowDisk: (ms) => `느린 디스크: ${ms}`,
   quorumCheck: (ms) => `쿼럼 확인까지 ${ms}`,
   firesIn: (ms) => `타이머까지 ${ms}`,
   majority: (have, all, enough) => `${all} 중 ${have}, ${enough ? '과반수' : '과반수 아님'}`,

@@ -179,6 +179,10 @@ function linesOf(
   now: number,
   texts: RaftTexts,
 ): { readonly text: string; readonly tone: 'strong' | 'plain' | 'wait' }[] {
+  const slow =
+    member.slowDisk === null
+      ? null
+      : ({ text: texts.slowDisk(millis(member.slowDisk)), tone: 'wait' } as const);
   if (look === 'leader') {
     const { quorumCheck, leaderSince } = member;
     const failing =
@@ -187,10 +191,10 @@ function linesOf(
       { text: texts.leaderOf(member.term), tone: 'strong' },
       failing
         ? { text: texts.quorumCheck(millis(quorumCheck.dueAt - now)), tone: 'wait' }
-        : { text: texts.leadsFor(millis(now - (leaderSince ?? now))), tone: 'plain' },
+        : (slow ?? { text: texts.leadsFor(millis(now - (leaderSince ?? now))), tone: 'plain' }),
     ];
   }
-  if (look === 'follower' || look === 'learner') return [];
+  if (look === 'follower' || look === 'learner') return slow === null ? [] : [slow];
   if (look === 'stopped' && member.membership === 'none')
     return [{ text: texts.status.outside, tone: 'strong' }];
   if (look === 'stopped' && member.exit !== '')

@@ -1,5 +1,6 @@
 import { groupOf } from '../../apiserver/sim/status';
 import { discovered, isCalled } from '../sim/errands';
+import { URL_VERBS } from './createAccess';
 import { ruleRows } from './describe/describeSettings';
 import { printerOf } from './objectPrinters';
 import { fatal, type KubectlCommand, must, type Program, type Shell, terminalOf } from './program';
@@ -20,7 +21,6 @@ const VERBS = [
   ...['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'],
   ...['use', 'bind', 'impersonate', '*', 'approve', 'sign', 'escalate', 'attest'],
 ];
-const URL_VERBS = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*'];
 
 function* canI(shell: Shell): Program {
   const [isQuiet, isEverywhere] = [shell.isOn('quiet'), shell.isOn('all-namespaces')];

@@ -1,4 +1,5 @@
 import { pathOf } from '../../../kube/api';
+import { RBAC } from '../../../kube/rbac';
 import type { KubeObject } from '../../../kube/types';
 import { groupOf } from '../../apiserver/sim/status';
 import { discovered, isCalled } from '../sim/errands';
@@ -10,12 +11,11 @@ import { checked, durationOf, halves, labelsIn, valuesOf } from './writes';
 
 /** `kubectl create` for who may do what: accounts, their tokens, roles and bindings. */
 
-const RBAC = 'rbac.authorization.k8s.io';
 const VERBS =
   '* get delete list create update patch watch proxy deletecollection use bind escalate impersonate'.split(
     ' ',
   );
-const URL_VERBS = '* get post put delete patch head options'.split(' ');
+export const URL_VERBS = '* get post put delete patch head options'.split(' ');
 /** They can be impersonated, and no server lists them. */
 const UNLISTED = ['*', 'users', 'groups'];
 

@@ -3,6 +3,7 @@ import { canonicalQuantity, quantityError } from '../../../kube/quantity';
 import type { KubeObject } from '../../../kube/types';
 import { VERSIONS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
+import { base64 } from '../../etcd/ctl/printData';
 import { refusedWith } from '../sim/complaints';
 import type { Fields } from '../sim/threeWayPatch';
 import { fatal, type KubectlCommand, type Program, type Shell } from './program';
@@ -305,9 +306,6 @@ function filePairs(shell: Shell, given: string): [string, string][] {
     textOf(shell, file),
   ]);
 }
-
-const base64 = (text: string) =>
-  btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''));
 
 function secret(type: string, pairs: readonly [string, string][]): Fields {
   return {

@@ -1,4 +1,5 @@
 import { parse } from 'shell-quote';
+import { base64 } from '../../etcd/ctl/printData';
 import { kubectl, type Machine } from './kubectlLine';
 import { type Program, wellFormed } from './program';
 
@@ -235,7 +236,11 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   base64: {
     options: /^(-d|--decode)$/,
     run: (files, options, machine) =>
-      options === '' ? `${btoa(textOf(files, machine))}\n` : atob(textOf(files, machine)),
+      options === ''
+        ? `${base64(textOf(files, machine))}\n`
+        : new TextDecoder().decode(
+            Uint8Array.from(atob(textOf(files, machine)), (one) => one.charCodeAt(0)),
+          ),
   },
 };
 
