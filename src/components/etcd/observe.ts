@@ -35,6 +35,7 @@ export function viewMember(state: MemberState, recall: Recall, cluster: MemberSt
     role: raft.role,
     isJoining: state.joining !== null && state.joining.stage !== 'founding',
     isEmpty: state.disk.identity === null,
+    ...(state.restored && { restoredTo: state.restored.directory }),
     exit: state.exit,
     membership,
     term: raft.term,

@@ -169,8 +169,8 @@ export interface MemberState {
   readonly clusterState: ClusterState;
   /** Since when each peer has been connected; absent = it is not. */
   readonly connected: Readonly<Record<string, Micros>>;
-  /** A restored data directory beside the one in use: the next start takes it. */
-  readonly restored: Disk | null;
+  /** A restored data directory beside the one in use: a start takes it only if its flags name it. */
+  readonly restored: { readonly directory: string; readonly disk: Disk } | null;
   /** What the automatic compaction remembers: revisions of the past, and when it is due next. */
   readonly compactor: { readonly revisions: readonly number[]; readonly dueAt: Micros } | null;
   readonly raft: RaftState;
@@ -257,8 +257,8 @@ export interface RestoreBody {
   /** --initial-cluster and its token. */
   readonly members: readonly string[];
   readonly token: string;
-  /** --data-dir names another directory than the one in use. */
-  readonly isBeside: boolean;
+  /** What --data-dir names; '' = the directory in use. */
+  readonly beside: string;
   /** --bump-revision with --mark-compacted. */
   readonly bump: number;
 }
@@ -303,7 +303,12 @@ export type MemberBody =
   | { readonly type: 'LEADERLESS' }
   | { readonly type: 'COMPACTOR' }
   | { readonly type: 'WIPE' }
-  | { readonly type: 'START'; readonly clusterState?: ClusterState; readonly force?: boolean }
+  | {
+      readonly type: 'START';
+      readonly clusterState?: ClusterState;
+      readonly force?: boolean;
+      readonly dataDir?: string;
+    }
   | { readonly type: 'STOP'; readonly signal: 'KILL' | 'TERM' }
   | { readonly type: 'PAUSE' }
   | { readonly type: 'RESUME' }
@@ -460,6 +465,8 @@ export interface MemberView {
   readonly isJoining: boolean;
   /** Its data directory is empty. */
   readonly isEmpty: boolean;
+  /** A restored directory that waits beside the one in use. */
+  readonly restoredTo?: string;
   /** Why its process has ended by itself, verbatim; '' = it has not. */
   readonly exit: string;
   readonly membership: 'voter' | 'learner' | 'outgoing' | 'none';

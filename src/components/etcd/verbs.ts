@@ -304,16 +304,17 @@ const wipe = verb('wipe', {
 const startMember = verb('startMember', {
   on: 'member',
   about:
-    'Starts a stopped member with flags: `clusterState` (--initial-cluster-state: `existing` joins, `new` founds) counts for an empty data directory and stays; `forceNewCluster` makes it the only member.',
-  example: { target: 'e1', clusterState: 'existing', forceNewCluster: true },
+    'Starts a stopped member with flags: `clusterState` (--initial-cluster-state: `existing` joins, `new` founds) counts for an empty data directory and stays; `forceNewCluster` makes it the only member; `dataDir` moves it to another directory, which is empty unless a snapshot was restored there.',
+  example: { target: 'e1', clusterState: 'existing', forceNewCluster: true, dataDir: 'restored' },
   fields: {
     target,
     clusterState: v.optional(v.picklist(['new', 'existing'], 'write new or existing'), 'existing'),
     forceNewCluster: v.optional(v.boolean('write true or false'), false),
+    dataDir: v.optional(v.pipe(v.string('write a path'), v.maxLength(200, 'write a shorter path'))),
   },
   members: (action) => [action.target],
-  direct: ({ target: whom, clusterState, forceNewCluster: force }, around) =>
-    tell(around.nameOf(whom), { type: 'START', clusterState, force }),
+  direct: ({ target: whom, clusterState, forceNewCluster: force, dataDir }, around) =>
+    tell(around.nameOf(whom), { type: 'START', clusterState, force, ...(dataDir && { dataDir }) }),
   label: (action) => `start ${action.target} ${flagOf(action)}`,
   words: {
     en: (action) => `start ${the(action.target)} with ${flagOf(action)}`,
@@ -322,10 +323,14 @@ const startMember = verb('startMember', {
   offers: ({ members }) =>
     members
       .filter(({ status }) => status === 'stopped')
-      .map(({ name, isEmpty }) => {
-        const flags = { clusterState: 'existing', forceNewCluster: !isEmpty };
+      .map(({ name, isEmpty, restoredTo: dataDir }) => {
+        const flags = {
+          clusterState: 'existing',
+          forceNewCluster: !isEmpty && !dataDir,
+          ...(dataDir && { dataDir }),
+        };
         return {
-          id: `${isEmpty ? 'join' : 'force'}/${name}`,
+          id: `${flags.forceNewCluster ? 'force' : 'join'}/${name}`,
           line: { en: `Start ${name} with ${flagOf(flags)}`, ko: `${name} 시작, ${flagOf(flags)}` },
           find: 'start join recover 복구',
           action: { do: 'startMember', target: name, ...flags },
@@ -333,7 +338,12 @@ const startMember = verb('startMember', {
       }),
 });
 
-function flagOf(flags: { readonly clusterState: string; readonly forceNewCluster: boolean }) {
+function flagOf(flags: {
+  readonly clusterState: string;
+  readonly forceNewCluster: boolean;
+  readonly dataDir?: string | undefined;
+}) {
+  if (flags.dataDir) return `--data-dir=${flags.dataDir}`;
   return flags.forceNewCluster
     ? '--force-new-cluster'
     : `--initial-cluster-state=${flags.clusterState}`;

@@ -154,3 +154,9 @@ test('what the store does is told in words on the timeline', () => {
   expect(labels.join('\n')).not.toMatch(/Msg(Watch|Lease)|undefined|\[object/);
   expect(noted('stored').filter(({ about }) => about === 'e3')).toHaveLength(4);
 });
+
+test('takes no sign of a shell for an argument', () => {
+  for (const line of ['del /foo >/dev/null', 'watch a &', 'get a | wc -l', 'put a $(date)'])
+    expect(parseCtl(line)).toMatchObject({ problem: expect.stringContaining("a shell's") });
+  expect(parseCtl("put a '>b'")).toMatchObject({ kv: { value: '>b' } });
+});

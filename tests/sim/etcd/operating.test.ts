@@ -247,19 +247,25 @@ describe('after a disaster', () => {
     expect(play(12, timeline).members.e3).toMatchObject({ keys: { a: '1', b: '1' }, revision: 3 });
   });
 
-  test('a restore beside the old directory counts from the next start, and may move the revision on', () => {
+  test('a restore beside the old directory counts once a start names it, and may move the revision on', () => {
     const flags = '--data-dir /var/lib/restored --bump-revision 1000 --mark-compacted';
-    const { texts, members } = play(14, [
+    const { texts, members } = play(20, [
       saved,
       restore(6, flags),
       ctl(7, 'get a'),
       on(8, 'crash', ...ALL),
       on(9, 'restart', ...ALL),
-      ctl(12, 'get a --rev=2'),
-      ctl(13, 'put b 1'),
+      ctl(12, 'get a'),
+      restore(13, flags),
+      on(14, 'crash', ...ALL),
+      ALL.map((target) => ({ at: '15s', do: 'startMember', target, dataDir: '/var/lib/restored' })),
+      ctl(18, 'get a --rev=2'),
+      ctl(19, 'put b 1'),
     ]);
-    expect(texts.slice(-3)).toEqual([
+    expect(texts.slice(-7)).toEqual([
       'a\n2',
+      'a\n2',
+      ...ALL.map(() => 'data-dir "/var/lib/restored" not empty or could not be read'),
       'etcdserver: mvcc: required revision has been compacted',
       'OK',
     ]);
@@ -560,6 +566,7 @@ test('whatever an operator does, in whatever order, the model goes on and has wo
       }),
     },
     fc.record({ do: fc.constant('startMember'), target: member, forceNewCluster: fc.boolean() }),
+    fc.record({ do: fc.constant('startMember'), target: member, dataDir: fc.constant('d') }),
     fc.constantFrom({ do: 'heal' }, { do: 'quit', client: 'c1', signal: 'INT' }),
   );
   fc.assert(

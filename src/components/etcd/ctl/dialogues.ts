@@ -320,10 +320,12 @@ function* restore(call: Extract<CtlCall, { does: 'restore' }>, shell: Shell): Pr
   if (!members.includes(at))
     fail(`couldn't find local name "${at}" in the initial cluster configuration`);
   const store = shell.file ?? fail(`open ${call.file}: no such file or directory`);
-  const isBeside = !inUse(at).includes(directory);
-  const told = yield { step: 'restore', at, how: { store, members, token, bump, isBeside } };
+  const beside = inUse(at).includes(directory) ? '' : directory;
+  const told = yield { step: 'restore', at, how: { store, members, token, bump, beside } };
   const error = Array.isArray(told) ? told[0].answer.error : 'context canceled';
-  return error === '' ? { text: 'restored snapshot' } : fail(error);
+  if (error !== '') fail(error);
+  const remark = `\nOrrery: ${at} keeps its old directory until it is stopped and started with --data-dir=${beside}`;
+  return { text: `restored snapshot${beside === '' ? '' : remark}` };
 }
 
 function byCreation(name: string, sortOrder: 'ASCEND' | 'DESCEND', maxCreate = 0): RangeRequest {

@@ -23,8 +23,7 @@ import {
 export function parseCtl(command: string): CtlCall | CtlProblem {
   const [first = '', ...lines] = command.trim().split('\n');
   const split = wordsOfLine(first);
-  if ('unfinished' in split)
-    return problem('a quote is not closed', `write another ${split.unfinished} at its end`);
+  if (isProblem(split)) return split;
   const taken = takeGlobals(/^etcd[cu]tl$/.test(split[0] ?? '') ? split.slice(1) : split);
   if (isProblem(taken)) return taken;
   const { words, ...globals } = taken;
@@ -69,6 +68,11 @@ export function refusalOfCtl(command: string, members: readonly string[]): Refus
 
 function parseWords(words: readonly string[]): CtlDeed | CtlProblem {
   if (words.length === 0) return problem('nothing to do', 'write for instance get foo');
+  if (words[0] === 'etcd')
+    return problem(
+      'etcd is not started from here',
+      'press / and type "start": each stopped member is offered with its flags',
+    );
   const [real] = [words.join(' '), ...words.filter((word) => word.startsWith('--'))].flatMap(
     (text) => LEFT_OUT.exec(text)?.[0] ?? [],
   );
@@ -121,6 +125,11 @@ function argsOf(verb: CtlVerb, words: readonly string[]): CtlArgs | CtlProblem {
 /** Says what is near to what was written. */
 function unknown(words: readonly string[]): CtlProblem {
   const [first = ''] = words;
+  if (first === 'help')
+    return problem(
+      'there are no pages of help',
+      `there is ${CTL_VERBS.map(({ name }) => name).join(', ')}`,
+    );
   const family = CTL_VERBS.filter(({ name }) => name.split(' ')[0] === first);
   const near = family.length > 0 ? family : CTL_VERBS.filter(({ name }) => name[0] === first[0]);
   const names = (near.length > 0 ? near : CTL_VERBS).map(({ name }) => name).join(', ');
@@ -202,7 +211,7 @@ function userOf(user: string, password: string): CtlUser | null | CtlProblem {
 }
 
 /** Splits a command line as a shell would: blanks part, quotes hold together, a backslash takes the next as it is. */
-function wordsOfLine(line: string): readonly string[] | Unfinished {
+function wordsOfLine(line: string): readonly string[] | CtlProblem {
   const words: string[] = [];
   let word: string | null = null;
   let quote: string | null = null;
@@ -217,17 +226,18 @@ function wordsOfLine(line: string): readonly string[] | Unfinished {
     } else if (char === '"' || char === "'") {
       quote = char;
       word ??= '';
+    } else if (/[<>|&;`]/.test(char) || line.startsWith('$(', i)) {
+      // As an argument `>/dev/null` would be the end of a range to delete.
+      return problem(
+        `${char} is a shell's, and etcdctl has none here`,
+        'write one command, without pipes and redirections; put a value with that sign in quotes',
+      );
     } else if (/\s/.test(char)) {
       if (word !== null) words.push(word);
       word = null;
     } else word = (word ?? '') + char;
   }
-  if (quote !== null) return { unfinished: quote };
+  if (quote !== null) return problem('a quote is not closed', `write another ${quote} at its end`);
   if (word !== null) words.push(word);
   return words;
-}
-
-/** A quote that is never closed. */
-interface Unfinished {
-  readonly unfinished: string;
 }

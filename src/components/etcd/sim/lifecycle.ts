@@ -133,13 +133,16 @@ const PEER_CHECK = 50_000;
 export function start(turn: MemberTurn, flags: Extract<MemberBody, { type: 'START' }>): void {
   if (turn.member.status !== 'stopped') return;
   const { restored, config, starts } = turn.member;
-  if (restored !== null) mount(turn, restored);
+  if (flags.dataDir !== undefined) {
+    // etcd makes a directory that is not there.
+    mount(turn, restored?.directory === flags.dataDir ? restored.disk : emptyDisk(config.founders));
+    turn.member.restored = null;
+  }
   if (flags.force === true && turn.member.disk.identity !== null && !forceNewCluster(turn)) return;
   const { member } = turn;
   const isFounding = starts === 0 && member.disk.identity?.lineage === '';
   member.status = 'running';
   member.exit = '';
-  member.restored = null;
   member.clusterState = flags.clusterState ?? member.clusterState;
   member.starts += 1;
   member.roleSince = turn.now;
@@ -502,12 +505,13 @@ function forceNewCluster(turn: MemberTurn): boolean {
  */
 export function restore(
   turn: MemberTurn,
-  { id, client, members, token, bump, isBeside, store: saved }: RestoreBody,
+  { id, client, members, token, bump, beside, store: saved }: RestoreBody,
 ): void {
-  const { config, disk, status } = turn.member;
-  if (!isBeside && (disk.identity !== null || status !== 'stopped')) {
+  const { config, disk, status, restored } = turn.member;
+  const isInUse = disk.identity !== null || status !== 'stopped';
+  if (beside === '' ? isInUse : restored?.directory === beside) {
     const is = config.release === '3.4' ? 'exists' : 'not empty or could not be read';
-    call(turn, client, outcome(id, `data-dir "${config.name}.etcd" ${is}`));
+    call(turn, client, outcome(id, `data-dir "${beside || `${config.name}.etcd`}" ${is}`));
     return;
   }
   const cluster = unstarted(newMembership(members, [], token));
@@ -515,7 +519,7 @@ export function restore(
   const bumped = bump === 0 ? saved : compacted({ ...saved, revision }, revision, config.kv);
   const identity = identityIn(cluster, config.name, `restored ${cluster.id} ${revision}`, turn.now);
   const made = { ...diskOf({ ...bumped, cluster }, members.length, 1), identity };
-  if (isBeside) turn.member.restored = made;
+  if (beside !== '') turn.member.restored = { directory: beside, disk: made };
   else mount(turn, made);
   noteServer(turn, 'restored', { revision, members: members.length });
   call(turn, client, outcome(id, ''));
