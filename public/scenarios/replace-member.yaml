@@ -117,7 +117,7 @@ lesson:
         ko: etcd는 거절해요.
         when: { moment: add-told }
       - en: Of four, three must run, and only two do. Writes would stop.
-        ko: 넷이면 셋이 필요한데 둘만 돌아서 쓰기가 멈춰요.
+        ko: 넷이면 셋이 필요한데 둘만 돌아서 쓰기가 멈출 테니까요.
         when: { moment: add-told }
     noteRef: E5
   - stop: { moment: remove-told }
@@ -137,8 +137,8 @@ lesson:
     clauses:
       - en: Now e4 may join.
         ko: 이제 e4를 추가할 수 있어요.
-      - en: "We add it as a learner: a member without a vote."
-        ko: 투표권이 없는 멤버인 러너(learner)로 넣어요.
+      - en: "We add it as a learner: no vote, and it does not count."
+        ko: 투표권 없이 수에도 안 드는 러너(learner)로 넣어요.
         when: { moment: added }
     ask:
       kind: choice

@@ -188,8 +188,8 @@ lesson:
     fly: [{ type: Response }]
     wait: 1800ms
     clauses:
-      - en: The writer had asked e1, so its “ok” waited for e1's disk.
-        ko: e1에게 보낸 쓰기라서 “ok”도 e1의 디스크를 기다렸어요.
+      - en: The writer had asked e1, which cannot answer while it saves.
+        ko: 쓰기를 받은 e1은 저장하는 동안 답하지 못했어요.
         when: { moment: third-told }
       - en: e1 is a follower now.
         ko: 이제 e1은 팔로워예요.
@@ -227,8 +227,8 @@ lesson:
     noteRef: E5
 closing:
   takeaway:
-    en: A leader that waits too long for its disk is taken for dead. One slow follower holds nobody up.
-    ko: 디스크를 너무 오래 기다리는 리더는 죽은 것으로 여겨져요. 느린 팔로워 하나는 괜찮아요.
+    en: A leader that waits too long for its disk is taken for dead. A slow follower delays only those who ask it.
+    ko: 디스크를 너무 오래 기다리는 리더는 죽은 것으로 여겨져요. 느린 팔로워는 자기에게 온 요청만 늦춰요.
   note: ""
   card:
     en: "Kubernetes saves every change in etcd. With a disk this slow, etcd warns of slow saving: `slow fdatasync`."

@@ -111,7 +111,7 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
           do: 'etcdctl',
           client: HAND,
           member,
-          command: command.replace(/^etcdctl +/, ''),
+          command: command.replace(/^(ETCDCTL_API=3 +)?etcdctl +/, ''),
           timeout: CLIENT_TIMEOUT,
         };
   // As a link is judged: what becomes a deed here comes back from there.

@@ -27,7 +27,7 @@ export function linesIn(text: string, tab: Tool): Line[] | null {
       command = command.endsWith('\\') ? command.slice(0, -1) + next : `${command}\n${next}`;
     }
     command = command.trim();
-    const tool = /^etcd[cu]tl\b/.test(command)
+    const tool = /^(ETCDCTL_API=3 +)?etcd[cu]tl\b/.test(command)
       ? 'etcdctl'
       : /^k(ubectl)?\b/.test(command)
         ? 'kubectl'

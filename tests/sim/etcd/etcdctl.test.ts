@@ -160,3 +160,10 @@ test('takes no sign of a shell for an argument', () => {
     expect(parseCtl(line)).toMatchObject({ problem: expect.stringContaining("a shell's") });
   expect(parseCtl("put a '>b'")).toMatchObject({ kv: { value: '>b' } });
 });
+
+test('reaches nobody at another port, or with TLS', () => {
+  for (const endpoint of ['e1:2380', 'http://e1:23790', 'https://e1:2379'])
+    expect(parseCtl(`get a --endpoints=e2:2379,${endpoint}`)).toMatchObject({
+      problem: `no member listens at ${endpoint}`,
+    });
+});

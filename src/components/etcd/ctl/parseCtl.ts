@@ -71,7 +71,7 @@ function parseWords(words: readonly string[]): CtlDeed | CtlProblem {
   if (words[0] === 'etcd')
     return problem(
       'etcd is not started from here',
-      'press / and type "start": each stopped member is offered with its flags',
+      'press Esc, then /, and type "start": each stopped member is offered with its flags',
     );
   const [real] = [words.join(' '), ...words.filter((word) => word.startsWith('--'))].flatMap(
     (text) => LEFT_OUT.exec(text)?.[0] ?? [],
@@ -125,7 +125,7 @@ function argsOf(verb: CtlVerb, words: readonly string[]): CtlArgs | CtlProblem {
 /** Says what is near to what was written. */
 function unknown(words: readonly string[]): CtlProblem {
   const [first = ''] = words;
-  if (first === 'help')
+  if (['help', '--help', '-h'].includes(first))
     return problem(
       'there are no pages of help',
       `there is ${CTL_VERBS.map(({ name }) => name).join(', ')}`,
@@ -171,6 +171,9 @@ function takeGlobals(line: readonly string[]) {
     if (flag === '--endpoints') endpoints.push(...value.split(','));
     else given[flag === '-w' ? '--write-out' : flag] = value;
   }
+  const astray = endpoints.find((one) => /^https:|:(?!2379\b)\d+\/?$/.test(one));
+  if (astray !== undefined)
+    return problem(`no member listens at ${astray}`, `write http://${hostOf(astray)}:2379`);
   const user = userOf(given['--user'] ?? '', given['--password'] ?? '');
   if (isProblem(user)) return user;
   const format = FORMATS.find((name) => name === (given['--write-out'] ?? 'simple'));
