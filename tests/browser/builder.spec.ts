@@ -31,6 +31,38 @@ test('a picture, a table and the trace are taken along', async ({ page }) => {
   );
 });
 
+test('a cluster is taken along as a slide and as tables with one value a column', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const share = async (link: string) => {
+    await open(page, link);
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByLabel('Picture, data').check();
+  };
+  await share('#/s/stateful?mode=explore&t=60s&p=cluster');
+  const svg = (await taken(page, /: SVG$/)).toString();
+  expect(svg).toMatch(/ width="1280" height="720"/);
+  for (const word of ['db-0', 'StatefulSet', 'Order and identity · 60.000\u00a0s'])
+    expect(svg).toContain(`>${word}<`);
+  expect((await taken(page, /^Pods.*CSV$/)).toString()).toMatch(
+    /^\uFEFFnamespace,pod,node,status,.*\r\ndefault,db-0,node-c,Running,true,0,.*,statefulset\/db\r\n/,
+  );
+  await page.keyboard.press('Escape');
+  await share('#/s/score?mode=explore&t=30s&p=scheduler');
+  expect((await taken(page, /: SVG$/)).toString()).not.toMatch(/>Packing<|>go to/);
+  const [head = [], best = []] = (await taken(page, /model.*CSV$/))
+    .toString()
+    .split('\r\n')
+    .map((line) => line.split(','));
+  const under = (name: string) => best[head.indexOf(name)];
+  expect(['NodeResourcesFit points (weight 3)', 'total', 'chosen'].map(under)).toEqual([
+    '186',
+    '586',
+    'true',
+  ]);
+});
+
 test('a run is forked, changed in form and text, run, and found again', async ({
   reloading: page,
 }) => {

@@ -2,10 +2,19 @@ import { useEffect, useRef, useState } from 'react';
 import { panelOf } from '../../components/panels';
 import { changeView } from '../../store/store';
 import type { Lang } from '../../store/view';
-import { printNumber } from '../../ui/narration';
+import { printNumber, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
-import { csvOf, frames, MARKS, rowsOfMarks, rowsOfTable, TABLES } from './sheetRows';
+import {
+  csvOf,
+  frames,
+  MARKS,
+  rowsOfMarks,
+  rowsOfNodes,
+  rowsOfPods,
+  rowsOfTable,
+  TABLES,
+} from './sheetRows';
 import { pngOf, stillOf } from './stillPicture';
 import { texts } from './texts';
 
@@ -32,7 +41,10 @@ export default function TakeAlong() {
   const { lang, tableView, shareOpen } = useOrreryState(({ view }) => view);
   const id = useOrreryState(({ run }) => run?.input.scenario.id ?? '');
   const words = texts[lang].along;
-  const { wares, hasTwins } = useStage(lang);
+  const title = useOrreryState(({ run }) => run?.input.scenario.title[lang] ?? '');
+  const { at, objects } = useOrreryState(({ instant }) => instant);
+  const hasNodes = [...objects.values()].some(({ kind }) => kind === 'node');
+  const { wares, hasTwins } = useStage({ lang, hasNodes, heading: `${title} · ${printTime(at)}` });
   const [said, setSaid] = useState('');
   const [isBusy, setBusy] = useState(false);
   const list = useRef<HTMLUListElement>(null);
@@ -68,7 +80,15 @@ export default function TakeAlong() {
     setBusy(false);
   }
 
-  const all: Ware[] = [...wares, { title: words.trace, name: 'trace', files: { jsonl: trace } }];
+  const lists = (hasNodes ? (['pods', 'nodes'] as const) : []).map((name) => {
+    const rowsOf = name === 'pods' ? rowsOfPods : rowsOfNodes;
+    return { title: words[name], name, files: { csv: async () => csvOf(rowsOf(objects)) } };
+  });
+  const all: Ware[] = [
+    ...wares,
+    ...lists,
+    { title: words.trace, name: 'trace', files: { jsonl: trace } },
+  ];
   return (
     <>
       <ul className="share-wares" ref={list} aria-busy={isBusy}>
@@ -109,8 +129,16 @@ export default function TakeAlong() {
   );
 }
 
+interface Staged {
+  readonly lang: Lang;
+  /** Pods and nodes have tables of their own. */
+  readonly hasNodes: boolean;
+  /** Which run, and when. */
+  readonly heading: string;
+}
+
 /** Panels and their tables come when their code does, also behind the dialog. */
-function useStage(lang: Lang): { readonly wares: readonly Ware[]; readonly hasTwins: boolean } {
+function useStage(staged: Staged): { readonly wares: readonly Ware[]; readonly hasTwins: boolean } {
   const [, setChanges] = useState(0);
   useEffect(() => {
     const observer = new MutationObserver(() => setChanges((count) => count + 1));
@@ -122,12 +150,12 @@ function useStage(lang: Lang): { readonly wares: readonly Ware[]; readonly hasTw
     ...document.querySelectorAll<HTMLElement>('.panel-space, .lesson-stage > .picture'),
   ];
   return {
-    wares: parts.flatMap((part) => waresOf(part, lang)),
+    wares: parts.flatMap((part) => waresOf(part, staged)),
     hasTwins: document.querySelector('[data-turns-table]') !== null,
   };
 }
 
-function waresOf(part: HTMLElement, lang: Lang): Ware[] {
+function waresOf(part: HTMLElement, { lang, hasNodes, heading }: Staged): Ware[] {
   const words = texts[lang].along;
   const { panel, foot, side } = part.dataset;
   const record = foot === undefined ? panelOf(panel ?? '') : panelOf(foot)?.foot;
@@ -135,13 +163,17 @@ function waresOf(part: HTMLElement, lang: Lang): Ware[] {
   const title = `${record?.title[lang] ?? words.picture}${isBeside ? ` (${words.beside})` : ''}`;
   const name = `${foot ? `${foot}-below` : (panel ?? 'picture')}${isBeside ? '-beside' : ''}`;
   const tables = [...part.querySelectorAll(TABLES)].filter((table) => table.checkVisibility());
-  const hasMarks = tables.length === 0 && part.querySelector(MARKS) !== null;
+  const hasNumbers = part.parentElement?.querySelector(':scope > .numbers') != null;
+  const hasMarks =
+    tables.length === 0 && !hasNodes && !hasNumbers && part.querySelector(MARKS) !== null;
+  const isSlide = panel !== undefined && panelOf(panel)?.area === 'main' && !panelOf(panel)?.isLong;
+  const still = () =>
+    posed(part, isSlide, () => stillOf(part, title, panel || foot ? heading : ''));
   const files = {
-    svg: async () => (await stillOf(part, title)).svg,
-    png: async () => pngOf(await stillOf(part, title)),
+    svg: async () => (await still()).svg,
+    png: async () => pngOf(await still()),
     ...(hasMarks && { csv: async () => csvOf(rowsOfMarks(part)) }),
   };
-  const hasNumbers = part.parentElement?.querySelector(':scope > .numbers') != null;
   return [
     { title, name, files },
     ...tables.map(
@@ -156,6 +188,23 @@ function waresOf(part: HTMLElement, lang: Lang): Ware[] {
       ? [{ title: words.numbers, name: 'numbers', isPart: true, files: { csv: numbers } } as const]
       : []),
   ];
+}
+
+/** A panel is taken without what one presses; one that fills its room is drawn anew as a slide of 1280×720, whatever the window. */
+async function posed<T>(part: HTMLElement, isSlide: boolean, take: () => Promise<T>): Promise<T> {
+  part.dataset.posed = isSlide ? 'slide' : '';
+  try {
+    // Measured, laid out, drawn.
+    await frames(4);
+    await Promise.allSettled(
+      part
+        .getAnimations({ subtree: true })
+        .flatMap((one) => (one instanceof CSSTransition ? one.finished : [])),
+    );
+    return await take();
+  } finally {
+    delete part.dataset.posed;
+  }
 }
 
 function nameOf(table: Element): string {

@@ -1,4 +1,7 @@
-/** What a panel says, as rows: its tables as they stand on the page, or what its marks tell a screen reader. */
+import type { ObjectSource } from '../../components/panel';
+import { milliValueOf } from '../../kube/quantity';
+
+/** What is on the stage, as rows: a cluster's pods and nodes, a panel's tables, or what its marks tell a screen reader. */
 
 type Rows = readonly (readonly string[])[];
 
@@ -16,6 +19,32 @@ function quoted(cell: string): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
+export function rowsOfPods(objects: ObjectSource): Rows {
+  const rows = [...objects.values()]
+    .filter((one) => one.kind === 'pod')
+    .map((pod) => [
+      ...[pod.namespace, pod.name, pod.node, pod.printedStatus, String(pod.isReady)],
+      ...[String(pod.milliCpu / 1_000), pod.image, pod.owner.replace(/\/.*\//, '/')],
+    ]);
+  const head = ['namespace', 'pod', 'node', 'status', 'ready', 'cpu requested', 'image', 'owner'];
+  return [head, ...rows.sort()];
+}
+
+export function rowsOfNodes(objects: ObjectSource): Rows {
+  const all = [...objects.values()];
+  const pods = all.filter((one) => one.kind === 'pod');
+  const rows = all
+    .filter((one) => one.kind === 'node')
+    .map(({ name, isReady, isCordoned, isTainted, allocatable }) => {
+      const own = pods.filter(({ node }) => node === name);
+      const requested = own.reduce((sum, { milliCpu }) => sum + milliCpu, 0);
+      const cpu = [requested, milliValueOf(allocatable.cpu)].map((milli) => milli / 1_000);
+      return [name, isReady, isCordoned, isTainted, own.length, ...cpu].map(String);
+    });
+  const head = ['node', 'ready', 'cordoned', 'tainted', 'pods', 'cpu requested', 'cpu allocatable'];
+  return [head, ...rows.sort()];
+}
+
 export function rowsOfMarks(part: Element): Rows {
   const rows = [...part.querySelectorAll(MARKS)].map((mark) =>
     ['data-entity', 'data-state', 'aria-label'].map((name) => mark.getAttribute(name) ?? ''),
@@ -28,10 +57,12 @@ export function rowsOfMarks(part: Element): Rows {
 export async function rowsOfTable(table: Element): Promise<Rows> {
   if (table instanceof HTMLTableElement) return spread(table);
   const count = Number(table.getAttribute('aria-rowcount'));
-  const found: string[][] = [];
+  const found: Cell[][] = [];
   const read = () => {
     for (const [i, row] of [...table.querySelectorAll('[role="row"]')].entries())
-      found[Number(row.getAttribute('aria-rowindex') ?? i + 1) - 1] = [...row.children].map(said);
+      found[Number(row.getAttribute('aria-rowindex') ?? i + 1) - 1] = [...row.children].map(
+        valuesOf,
+      );
   };
   const isWhole = () => Object.keys(found).length >= count;
   read();
@@ -44,7 +75,30 @@ export async function rowsOfTable(table: Element): Promise<Rows> {
   }
   table.scrollTop = before;
   if (!isWhole()) throw new Error('not all rows could be read');
-  return found;
+  return unfolded(found);
+}
+
+/** A cell that is a picture of several values names them in `data-columns`. */
+type Cell = string | Readonly<Record<string, unknown>>;
+
+function valuesOf(cell: Element): Cell {
+  return JSON.parse(cell.getAttribute('data-columns') ?? 'null') ?? said(cell);
+}
+
+/** One value a column. */
+function unfolded([head = [], ...rows]: readonly (readonly Cell[])[]): Rows {
+  const columns = head.flatMap((title, x) => {
+    const names = new Set(
+      rows.flatMap(({ [x]: cell }) => (typeof cell === 'object' ? Object.keys(cell) : [])),
+    );
+    return (names.size > 0 ? [...names] : [String(title)]).map((name) => ({ x, name }));
+  });
+  const line = (row: readonly Cell[]) =>
+    columns.map(({ x, name }) => {
+      const cell = row[x];
+      return String((typeof cell === 'object' ? cell[name] : cell) ?? '');
+    });
+  return [columns.map(({ name }) => name), ...rows.map(line)];
 }
 
 export async function frames(count: number): Promise<void> {
@@ -69,7 +123,8 @@ function spread({ rows }: HTMLTableElement): Rows {
 /** A sign or a bar has its meaning in its name. */
 function said(cell: Element): string {
   // biome-ignore lint/performance/useDomNodeTextContent: words in blocks of their own must not run together
-  const text = cell instanceof HTMLElement ? cell.innerText.replace(/\s+/g, ' ').trim() : '';
+  const shown = cell instanceof HTMLElement ? cell.innerText : '';
+  const text = shown.replaceAll('\u200b', '').replace(/\s+/g, ' ').trim();
   if (/[\p{L}\p{N}]/u.test(text)) return text;
   const named = cell.matches('[aria-label]') ? cell : cell.querySelector('[aria-label]');
   return named?.getAttribute('aria-label') ?? text;

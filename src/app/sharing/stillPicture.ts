@@ -69,7 +69,11 @@ const GEOMETRY =
   /^(?:[xy][12]?|[cdr][xy]|r|d|width|height|points|offset|transform|viewBox|orient|ref[XY]|textLength|lengthAdjust|pathLength|preserveAspectRatio|\w+Units|(?:pattern|gradient)Transform|marker(?:Width|Height))$/;
 const MARGIN = 16;
 
-export async function stillOf(part: Element, title: string): Promise<Still> {
+/** The line above a picture that says what it is of. */
+const HEADING = 40;
+
+/** With a `heading`, that stands above it. */
+export async function stillOf(part: Element, title: string, heading = ''): Promise<Still> {
   await document.fonts.ready;
   const origin = part.getBoundingClientRect();
   const sheet: Sheet = { origin, defs: [], names: new Map(), letters: new Map() };
@@ -78,8 +82,11 @@ export async function stillOf(part: Element, title: string): Promise<Still> {
   const margin = part.matches('.picture') ? 0 : MARGIN;
   const isScrolled = getComputedStyle(part).overflowY !== 'visible';
   const width = Math.ceil(origin.width) + 2 * margin;
-  const height = Math.ceil(isScrolled ? origin.height : lowest(part) - origin.top) + 2 * margin;
-  const paper = { x: -margin, y: -margin, width, height };
+  const above = heading === '' ? 0 : HEADING;
+  const height =
+    Math.ceil(isScrolled ? origin.height : lowest(part) - origin.top) + 2 * margin + above;
+  const paper = { x: -margin, y: -margin - above, width, height };
+  const line = { x: MARGIN - margin, y: -above, width, height: 24 };
   const head = {
     xmlns: 'http://www.w3.org/2000/svg',
     width,
@@ -90,6 +97,7 @@ export async function stillOf(part: Element, title: string): Promise<Still> {
   const inside = [
     tag('title', {}, escaped(title)),
     tag('rect', { ...paper, fill: getComputedStyle(document.body).backgroundColor }),
+    above === 0 ? '' : words(heading, line, getComputedStyle(document.body), sheet),
     body,
     tag('defs', {}, sheet.defs.join('')),
     tag('style', {}, escaped(await typefaces(sheet.letters))),

@@ -43,7 +43,10 @@ interface ShareTexts {
   readonly close: string;
   readonly fork: string;
   readonly along: Readonly<
-    Record<'picture' | 'beside' | 'numbers' | 'trace' | 'twins' | 'changed', string>
+    Record<
+      'picture' | 'beside' | 'numbers' | 'pods' | 'nodes' | 'trace' | 'twins' | 'changed',
+      string
+    >
   > & {
     readonly table: (number: number) => string;
     readonly making: (name: string) => string;
@@ -108,6 +111,8 @@ const en: ShareTexts = {
     picture: 'The picture',
     beside: 'branch beside',
     numbers: 'The numbers behind it',
+    pods: 'Pods: where, and how they are',
+    nodes: 'Nodes',
     trace: 'Trace: one event a line',
     twins: 'show panels as tables, to take those',
     changed: 'The run has changed meanwhile.',
@@ -175,6 +180,8 @@ const ko: ShareTexts = {
     picture: '그림',
     beside: '옆 갈래',
     numbers: '그림 뒤의 숫자',
+    pods: '파드: 노드와 상태',
+    nodes: '노드',
     trace: '트레이스: 한 줄에 이벤트 하나',
     twins: '패널을 표로 바꿔서 받기',
     changed: '그사이 실행이 바뀌었어요.',

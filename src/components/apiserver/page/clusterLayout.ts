@@ -114,11 +114,23 @@ function detailAt(at: Point & Pick<Word, 'anchor'>, text: string): Word {
   return { ...at, text, size: SMALL.detail, tone: 'detail' };
 }
 
+/** Whatever asks for pods; a Job or a DaemonSet wants those that it has. */
+function makersOf({ workloads, listed, pods }: ClusterWorld) {
+  const others = listed.flatMap(({ id, type, name, owner, wanted }) => {
+    const own = pods.filter((pod) => pod.owner === id && !/^(Succeeded|Failed)$/.test(pod.phase));
+    const ready = own.filter(({ isReady }) => isReady).length;
+    return owner === undefined
+      ? []
+      : { id, type, name, owner, ready, wanted: wanted ?? own.length };
+  });
+  return [...workloads, ...others];
+}
+
 function boxesOf(input: ExploreInput, plan: Plan): Part {
   const { world, texts, said } = input;
   const part: Part = { things: [], words: [], wires: [], ways: [] };
   const waiting = world.pods.filter(({ node }) => node === '');
-  const tops = world.workloads.filter(({ owner }) => owner === '');
+  const tops = makersOf(world).filter(({ owner }) => owner === '');
   const top = tops.find(({ wanted, ready }) => wanted !== ready) ?? tops[0];
   const details = {
     controllers: top === undefined ? said.idle : said.wanted(top.name, top.wanted, top.ready),
@@ -217,9 +229,10 @@ function etcdOf(input: ExploreInput, { gate, etcd, isLow }: Plan): Part {
     : { x: AIR + 1, y: etcd.y + etcd.height + 20 };
   const pitch = RECORD.width + AIR;
   const room = size.width - first.x;
-  const { length } = world.workloads;
+  const makers = makersOf(world);
+  const { length } = makers;
   const count = length * pitch <= room ? length : Math.max(0, Math.floor((room - 28) / pitch));
-  const records = world.workloads
+  const records = makers
     // ReplicaSets that a rollout has left empty give way first.
     .toSorted((a, b) => (count < length ? Number(a.wanted === 0) - Number(b.wanted === 0) : 0))
     .slice(0, count)
@@ -269,10 +282,12 @@ function nodesOf(input: ExploreInput, { nodes: area, gate, cpus, scale, isNarrow
       { x: bar.x, y, text, size: 12, tone: 'name' },
       detailAt({ x: area.x + area.width, y, anchor: 'end' }, detail),
     ];
+    const drawn = podsOn(bar, pods, scale);
     part.things.push(
       { ...bar, id, look: `machine of-kubelet ${state}`, trim: stripeOf(bar), words },
-      ...podsOn(bar, pods, scale),
+      ...drawn,
     );
+    part.words.push(...namesBeside(bar, drawn));
     const way = isNarrow ? wayTo(gate, bar) : wayAround(gate, bar);
     part.ways.push([id, way]);
     connect(part, input, kubelet, way);
@@ -320,19 +335,31 @@ function podsOn(bar: Area, pods: readonly PodView[], scale: number): Thing[] {
   });
 }
 
+/** Pods that are too narrow for their names are named in the node's free room, from left to right. */
+function namesBeside(bar: Area, pods: readonly Thing[]): Word[] {
+  const x = Math.max(...pods.map((pod) => pod.x + pod.width)) + 8;
+  const names = pods.flatMap(({ id, words }) => (words.length > 0 ? [] : id.replace(/.*\//, '')));
+  const room = bar.x + bar.width - x - 4;
+  const [text] = [names, names.map((name) => name.replace(/-.*-/, '-…-'))]
+    .map((all) => all.join(', '))
+    .filter((all) => all !== '' && widthOf(all, SMALL.detail) <= room);
+  return text === undefined ? [] : [detailAt({ x, y: middleOf(bar).y + 4 }, text)];
+}
+
 function podOf(pod: PodView, place: Area): Thing {
   const gap = Math.min(2, place.width / 4);
   const area = { ...place, x: place.x + gap, width: place.width - 2 * gap };
   // The end of a name tells it from its siblings.
-  const text = pod.name.slice(pod.name.lastIndexOf('-') + 1);
+  const text = [pod.name, pod.name.replace(/-.*-/, '-…-'), pod.name.replace(/.*-/, '')].find(
+    ({ length }) => length * 7.25 + 4 <= area.width && area.height >= 14,
+  );
   const at = middleOf(area);
-  const fits = text.length * 7.25 + 4 <= area.width && area.height >= 14;
   return {
     ...area,
     id: pod.id,
     look: `pod ${stateOf(pod)}`,
     label: `${pod.name}, ${pod.printedStatus}`,
     radius: pod.milliCpu > 0 ? 3 : area.height / 2,
-    words: fits ? [{ ...at, y: at.y + 4, text, size: 12, tone: 'said' }] : [],
+    words: text ? [{ ...at, y: at.y + 4, text, size: 12, tone: 'said' }] : [],
   };
 }

@@ -69,6 +69,7 @@ export function readCluster(objects: ObjectSource) {
     members: of('member').sort((a, b) => (a.name < b.name ? -1 : 1)),
     nodes: of('node'),
     workloads: of('workload').sort((a, b) => (a.id < b.id ? -1 : 1)),
+    listed: of('listed'),
     pods: of('pod'),
     flights: of('flight'),
     network: of('network')[0],

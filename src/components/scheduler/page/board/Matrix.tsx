@@ -114,9 +114,17 @@ export const Matrix = memo(function Matrix({
       'data-lit': isLit,
       'data-chosen': row.name === matrix.node,
       cells: [
-        { className: 'ng-name mono', children: name },
+        {
+          className: 'ng-name mono',
+          children: name,
+          'data-columns': columnsOf({ node: row.name, zone: row.zone }),
+        },
         ...verdicts,
-        { className: 'ng-result', children: result },
+        {
+          className: 'ng-result',
+          children: result,
+          'data-columns': columnsOf(resultOf(matrix, row)),
+        },
       ],
     };
   }
@@ -219,6 +227,18 @@ export const Matrix = memo(function Matrix({
     </div>
   );
 });
+
+/** What a cell shows as one picture, as the columns of a spreadsheet; `sheetRows.ts` reads it. */
+const columnsOf: (values: Readonly<Record<string, unknown>>) => string = JSON.stringify;
+
+function resultOf({ node, refused }: MatrixView, { name, score, refusals }: Row) {
+  const points = (score?.plugins ?? []).map(({ plugin, weight, score }) => [
+    `${plugin} points (weight ${weight})`,
+    score * weight,
+  ]);
+  const reason = (refused ?? refusals[0])?.reasons.join(', ');
+  return { ...Object.fromEntries(points), total: score?.total, chosen: name === node, reason };
+}
 
 interface RowProps {
   readonly matrix: MatrixView;
