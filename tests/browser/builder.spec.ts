@@ -46,7 +46,11 @@ test('a cluster is taken along as a slide and as tables with one value a column'
   for (const word of ['db-0', 'StatefulSet', 'Order and identity · 60.000\u00a0s'])
     expect(svg).toContain(`>${word}<`);
   expect((await taken(page, /^Pods.*CSV$/)).toString()).toMatch(
-    /^\uFEFFnamespace,pod,node,status,.*\r\ndefault,db-0,node-c,Running,true,0,.*,statefulset\/db\r\n/,
+    /^\uFEFFnamespace,pod,node,phase,.*memory requested.*\r\ndefault,db-0,node-c,Running,true,0,0,/,
+  );
+  expect((await taken(page, /^Nodes.*CSV$/)).toString()).toMatch(/\r\nnode-a,[\w-]*,true,1,0,0,4,/);
+  expect((await taken(page, /^What happened.*CSV$/)).toString()).toMatch(
+    /^\uFEFFseconds,lane,object,what\r\n.*db-0/s,
   );
   await page.keyboard.press('Escape');
   await share('#/s/score?mode=explore&t=30s&p=scheduler');
@@ -56,7 +60,8 @@ test('a cluster is taken along as a slide and as tables with one value a column'
     .split('\r\n')
     .map((line) => line.split(','));
   const under = (name: string) => best[head.indexOf(name)];
-  expect(['NodeResourcesFit points (weight 3)', 'total', 'chosen'].map(under)).toEqual([
+  expect(['NodeResourcesFit score', 'NodeResourcesFit × 3', 'total', 'chosen'].map(under)).toEqual([
+    '62',
     '186',
     '586',
     'true',
@@ -121,6 +126,8 @@ test('manifests go into a draft, and so does what was done in its run', async ({
   ]);
   await expect(page.locator('.bd-note')).toContainText('values.yaml');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await page.evaluate(() => window.orrery?.seek('end'));
   await page.getByRole('button', { name: 'Console' }).click();
   await page.locator('.dock textarea').fill('kubectl delete secret a -n shop');
   await page.keyboard.press('Enter');

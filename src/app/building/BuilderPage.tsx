@@ -90,7 +90,7 @@ const memories = new Map<string, object>();
 const NO_PROBLEMS: readonly Problem[] = [];
 
 function Desk({ draft }: { readonly draft: Draft }) {
-  const { store } = useOrrery();
+  const { store, session, address } = useOrrery();
   const words = useBuilderWords();
   const { name, text } = draft;
   const turn = useDrafts((shelf) => shelf.turn);
@@ -130,6 +130,9 @@ function Desk({ draft }: { readonly draft: Draft }) {
       route: { kind: 'custom', document: now.document },
       view,
     });
+    // At its first instant a cluster has nothing to show.
+    await address.arrived();
+    if (!store.getState().view.reducedMotion) session.play();
   }
 
   return (

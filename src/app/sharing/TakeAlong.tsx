@@ -5,16 +5,7 @@ import type { Lang } from '../../store/view';
 import { printNumber, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
-import {
-  csvOf,
-  frames,
-  MARKS,
-  rowsOfMarks,
-  rowsOfNodes,
-  rowsOfPods,
-  rowsOfTable,
-  TABLES,
-} from './sheetRows';
+import { csvOf, frames, MARKS, rowsOfMarks, rowsOfRecords, rowsOfTable, TABLES } from './sheetRows';
 import { pngOf, stillOf } from './stillPicture';
 import { texts } from './texts';
 
@@ -38,13 +29,18 @@ const TYPES: Readonly<Record<string, string>> = {
 /** Pictures and tables of what stands on the stage, and the trace of its run, as files. */
 export default function TakeAlong() {
   const { store, session } = useOrrery();
-  const { lang, tableView, shareOpen } = useOrreryState(({ view }) => view);
+  const { lang, tab, tableView, shareOpen } = useOrreryState(({ view }) => view);
   const id = useOrreryState(({ run }) => run?.input.scenario.id ?? '');
   const words = texts[lang].along;
   const title = useOrreryState(({ run }) => run?.input.scenario.title[lang] ?? '');
-  const { at, objects } = useOrreryState(({ instant }) => instant);
-  const hasNodes = [...objects.values()].some(({ kind }) => kind === 'node');
-  const { wares, hasTwins } = useStage({ lang, hasNodes, heading: `${title} · ${printTime(at)}` });
+  const at = useOrreryState(({ instant }) => instant.at);
+  // A lesson plays a film, and the run stands still elsewhere meanwhile.
+  const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step + 1 : null));
+  const hasNodes =
+    useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) && step === null;
+  const moment = step === null ? `${at / 1e6}s` : `step${step}`;
+  const heading = step === null ? `${title} · ${printTime(at)}` : title;
+  const { wares, hasTwins } = useStage({ lang, hasNodes, heading });
   const [said, setSaid] = useState('');
   const [isBusy, setBusy] = useState(false);
   const list = useRef<HTMLUListElement>(null);
@@ -81,12 +77,26 @@ export default function TakeAlong() {
   }
 
   const lists = (hasNodes ? (['pods', 'nodes'] as const) : []).map((name) => {
-    const rowsOf = name === 'pods' ? rowsOfPods : rowsOfNodes;
-    return { title: words[name], name, files: { csv: async () => csvOf(rowsOf(objects)) } };
+    const csv = async () =>
+      csvOf(rowsOfRecords((await session.query('schedulingSheets', {}))[name]));
+    return { title: words[name], name, files: { csv } };
   });
+  async function events(): Promise<string> {
+    await session.computed();
+    const records = (store.getState().run?.timeline.events ?? [])
+      .filter(({ visible }) => visible)
+      .map(({ at, lane, entities: [object], label }) => ({
+        seconds: at / 1e6,
+        lane,
+        object,
+        what: label,
+      }));
+    return csvOf(rowsOfRecords(records));
+  }
   const all: Ware[] = [
     ...wares,
     ...lists,
+    { title: words.events, name: 'events', files: { csv: events } },
     { title: words.trace, name: 'trace', files: { jsonl: trace } },
   ];
   return (
@@ -102,7 +112,13 @@ export default function TakeAlong() {
                 className="btn"
                 data-file={ending}
                 aria-label={`${title}: ${ending.toUpperCase()}`}
-                onClick={() => void take(`${id}-${name}.${ending}`, ending, make)}
+                onClick={() =>
+                  void take(
+                    `${[id, name, tab, moment].filter(Boolean).join('-')}.${ending}`,
+                    ending,
+                    make,
+                  )
+                }
               >
                 {ending.toUpperCase()}
               </button>
@@ -167,8 +183,7 @@ function waresOf(part: HTMLElement, { lang, hasNodes, heading }: Staged): Ware[]
   const hasMarks =
     tables.length === 0 && !hasNodes && !hasNumbers && part.querySelector(MARKS) !== null;
   const isSlide = panel !== undefined && panelOf(panel)?.area === 'main' && !panelOf(panel)?.isLong;
-  const still = () =>
-    posed(part, isSlide, () => stillOf(part, title, panel || foot ? heading : ''));
+  const still = () => posed(part, isSlide, () => stillOf(part, title, heading));
   const files = {
     svg: async () => (await still()).svg,
     png: async () => pngOf(await still()),

@@ -1,6 +1,3 @@
-import type { ObjectSource } from '../../components/panel';
-import { milliValueOf } from '../../kube/quantity';
-
 /** What is on the stage, as rows: a cluster's pods and nodes, a panel's tables, or what its marks tell a screen reader. */
 
 type Rows = readonly (readonly string[])[];
@@ -19,30 +16,9 @@ function quoted(cell: string): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-export function rowsOfPods(objects: ObjectSource): Rows {
-  const rows = [...objects.values()]
-    .filter((one) => one.kind === 'pod')
-    .map((pod) => [
-      ...[pod.namespace, pod.name, pod.node, pod.printedStatus, String(pod.isReady)],
-      ...[String(pod.milliCpu / 1_000), pod.image, pod.owner.replace(/\/.*\//, '/')],
-    ]);
-  const head = ['namespace', 'pod', 'node', 'status', 'ready', 'cpu requested', 'image', 'owner'];
-  return [head, ...rows.sort()];
-}
-
-export function rowsOfNodes(objects: ObjectSource): Rows {
-  const all = [...objects.values()];
-  const pods = all.filter((one) => one.kind === 'pod');
-  const rows = all
-    .filter((one) => one.kind === 'node')
-    .map(({ name, isReady, isCordoned, isTainted, allocatable }) => {
-      const own = pods.filter(({ node }) => node === name);
-      const requested = own.reduce((sum, { milliCpu }) => sum + milliCpu, 0);
-      const cpu = [requested, milliValueOf(allocatable.cpu)].map((milli) => milli / 1_000);
-      return [name, isReady, isCordoned, isTainted, own.length, ...cpu].map(String);
-    });
-  const head = ['node', 'ready', 'cordoned', 'tainted', 'pods', 'cpu requested', 'cpu allocatable'];
-  return [head, ...rows.sort()];
+/** Each record's names are the columns. */
+export function rowsOfRecords(records: readonly Exclude<Cell, string>[]): Rows {
+  return unfolded([[''], ...records.map((record) => [record])]);
 }
 
 export function rowsOfMarks(part: Element): Rows {

@@ -44,7 +44,15 @@ interface ShareTexts {
   readonly fork: string;
   readonly along: Readonly<
     Record<
-      'picture' | 'beside' | 'numbers' | 'pods' | 'nodes' | 'trace' | 'twins' | 'changed',
+      | 'picture'
+      | 'beside'
+      | 'numbers'
+      | 'pods'
+      | 'nodes'
+      | 'events'
+      | 'trace'
+      | 'twins'
+      | 'changed',
       string
     >
   > & {
@@ -113,7 +121,8 @@ const en: ShareTexts = {
     numbers: 'The numbers behind it',
     pods: 'Pods: where, and how they are',
     nodes: 'Nodes',
-    trace: 'Trace: one event a line',
+    events: 'What happened, as on the timeline',
+    trace: 'Trace: every message and timer, some megabytes',
     twins: 'show panels as tables, to take those',
     changed: 'The run has changed meanwhile.',
     table: (number) => `Table ${number}`,
@@ -182,7 +191,8 @@ const ko: ShareTexts = {
     numbers: '그림 뒤의 숫자',
     pods: '파드: 노드와 상태',
     nodes: '노드',
-    trace: '트레이스: 한 줄에 이벤트 하나',
+    events: '일어난 일(타임라인과 같아요)',
+    trace: '트레이스: 모든 메시지와 타이머, 수 MB',
     twins: '패널을 표로 바꿔서 받기',
     changed: '그사이 실행이 바뀌었어요.',
     table: (number) => `표 ${number}`,

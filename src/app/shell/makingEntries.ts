@@ -40,7 +40,7 @@ const files = (
     id: `save/${kind}`,
     group: 'commands',
     title,
-    words: 'export download 내보내기 내려받기 다운로드',
+    words: 'export download spreadsheet slide 스프레드시트 슬라이드 내보내기 내려받기 다운로드',
     run: ({ store }) => changeView(store, { shareOpen: kind }),
   }),
 );

@@ -1,21 +1,22 @@
 import type { Micros } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
-import type { KubeObject, Pod } from '../../kube/types';
+import type { KubeObject, Node, Pod } from '../../kube/types';
 import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { runIndex } from '../noted';
-import { type MatrixView, matrixOf } from './matrixView';
+import { type MatrixView, matrixOf, ZONE } from './matrixView';
 import { type Case, packingOf, profilesOf, topologyOf } from './nodeViews';
 import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
 import { expressionOf, schedulerNameOf, type WrittenProfile } from './schedulerConfig';
 import { ALL_EVENTS } from './sim/framework';
 import { priorityOf } from './sim/nodeCache';
 import { fetchCel } from './sim/plugins/expression';
+import { allocatableOf, plus, requestsOf } from './sim/podRequests';
 import { isResponsible, profileFor, profileOf } from './sim/profile';
 import { flushedAt } from './sim/schedulingQueue';
-import type { PluginRefusal, QueuedPod, SchedulerState } from './types';
+import type { Amounts, PluginRefusal, QueuedPod, SchedulerState } from './types';
 
 /** What the board asks of a run. Pods go by their keys, `default/web`. */
 
@@ -242,6 +243,59 @@ export function topology(moment: Moment, ask: About & Parameters<typeof topology
 export function profiles(moment: Moment, ask: About & { readonly sides: readonly string[] }) {
   const written = inCharge(schedulersIn(moment.world)).flatMap((one) => one.configuration.profiles);
   return onCase(moment, ask, (found) => profilesOf(found, written, ask.sides));
+}
+
+/** All pods and nodes as rows of a spreadsheet, with what a placement is calculated from. */
+export function sheets(moment: Moment, _: object) {
+  const objects = storedAt(moment);
+  const pods = objects.filter(isPod);
+  const amounts = (what: string, { cpu = 0, memory = 0 }: Amounts) => ({
+    [`cpu ${what} (cores)`]: cpu / 1_000,
+    [`memory ${what} (MiB)`]: memory / 2 ** 20,
+  });
+  const written = (labels = {}) =>
+    Object.entries(labels)
+      .map((pair) => pair.join('='))
+      .join(' ');
+  const isReady = ({ status }: Pod | Node) =>
+    status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
+  return {
+    pods: pods.map((pod) => ({
+      namespace: pod.metadata.namespace,
+      pod: pod.metadata.name,
+      node: pod.spec.nodeName,
+      phase: pod.status.phase,
+      ready: isReady(pod),
+      ...amounts('requested', requestsOf(pod).requests),
+      priority: priorityOf(pod),
+      image: pod.spec.containers[0]?.image,
+      labels: written(pod.metadata.labels),
+    })),
+    nodes: objects
+      .filter((one): one is Node => one.kind === 'Node')
+      .map((node) => {
+        const { name, labels } = node.metadata;
+        const own = pods.filter(
+          ({ spec, status }) =>
+            spec.nodeName === name && !/^(Succeeded|Failed)$/.test(status.phase ?? ''),
+        );
+        return {
+          node: name,
+          zone: labels?.[ZONE],
+          ready: isReady(node),
+          pods: own.length,
+          ...amounts(
+            'requested',
+            own.reduce((sum, pod) => plus(sum, requestsOf(pod).requests), {}),
+          ),
+          ...amounts('allocatable', allocatableOf(node)),
+          taints: node.spec.taints
+            ?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
+            .join(' '),
+          labels: written(labels),
+        };
+      }),
+  };
 }
 
 /** null = there is no such pod, or no scheduler at all. */

@@ -54,6 +54,7 @@ export const answers = {
     schedulingMatrix: ofBoard(({ matrix }) => matrix),
     schedulingTrial: ofBoard(({ trial }) => trial),
     schedulingPacking: ofBoard(({ packing }) => packing),
+    schedulingSheets: ofBoard(({ sheets }) => sheets),
     schedulingTopology: ofBoard(({ topology }) => topology),
     schedulingProfiles: ofBoard(({ profiles }) => profiles),
   },

@@ -232,9 +232,9 @@ export const Matrix = memo(function Matrix({
 const columnsOf: (values: Readonly<Record<string, unknown>>) => string = JSON.stringify;
 
 function resultOf({ node, refused }: MatrixView, { name, score, refusals }: Row) {
-  const points = (score?.plugins ?? []).map(({ plugin, weight, score }) => [
-    `${plugin} points (weight ${weight})`,
-    score * weight,
+  const points = (score?.plugins ?? []).flatMap(({ plugin, weight, score }) => [
+    [`${plugin} score`, score],
+    [`${plugin} × ${weight}`, score * weight],
   ]);
   const reason = (refused ?? refusals[0])?.reasons.join(', ');
   return { ...Object.fromEntries(points), total: score?.total, chosen: name === node, reason };

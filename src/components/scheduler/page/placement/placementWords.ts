@@ -178,12 +178,12 @@ export const numbersOf: NumbersOf = ({ instant, show, lang }) => {
   const verdicts = show.has('verdicts') ? review?.nodes : undefined;
   return {
     caption: words.roomCaption,
-    columns: [words.node, 'CPU', ...(verdicts ? [words.verdicts] : [])],
+    columns: [words.node, ...words.cpus, ...(verdicts ? [words.verdicts] : [])],
     rows: nodes.map(({ name, allocatable, requested }) => {
       const own = verdicts?.find((one) => one.name === name);
       const said = distinctRefusals(own?.refusals ?? []).map((one) => sayVerdict(one, cast, lang));
-      const cpu = [requested, allocatable].map((one) => (one.cpu ?? 0) / 1_000).join(' / ');
-      return [name, cpu, ...(own ? [said.join(', ') || words.fits] : [])];
+      const cpu = [requested, allocatable].map((one) => String((one.cpu ?? 0) / 1_000));
+      return [name, ...cpu, ...(own ? [said.join(', ') || words.fits] : [])];
     }),
   };
 };
@@ -208,6 +208,7 @@ export const texts = {
       score: 'A node that offers this gets points.',
     },
     fits: 'fits',
+    cpus: ['CPU promised', 'CPU in all'],
     closed: 'closed (cordoned)',
     controlPlane: 'control plane only',
     tainted: (key: string) => `tainted: ${key}`,
@@ -271,6 +272,7 @@ export const texts = {
       filter: '이 조건에 맞지 않는 노드는 빠져요.',
       score: '이 조건에 맞는 노드는 점수를 받아요.',
     },
+    cpus: ['약속한 CPU', '전체 CPU'],
     fits: '들어가요',
     closed: '닫힘 (cordon)',
     controlPlane: '컨트롤 플레인 전용',
