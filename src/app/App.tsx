@@ -34,6 +34,8 @@ const Lesson = part(async () => ({ default: (await import('./lesson/LessonPage')
 const Pending = part(() => import('./pending/PendingPage'), { isPage: true });
 const Builder = part(() => import('./building/BuilderPage'), { isPage: true });
 
+const Classroom = part(() => import('./classroom/Classroom'));
+
 // There is nothing to say before something has changed.
 const Announcer = part(() => import('./shell/Announcer'));
 
@@ -64,6 +66,8 @@ function Page() {
   const theme = useOrreryState(({ view }) => view.theme);
   const layout = useLayout(theme);
   const onStage = page === 'stage';
+  const hasCompany = useOrreryState(({ view }) => view.classroom !== null);
+  const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
   const run = useCallback(
     (command: Command) =>
       runCommand(command, {
@@ -79,6 +83,13 @@ function Page() {
     run,
     useOrreryState(({ view }) => view.letterKeys),
   );
+  if (isSpeaker)
+    return (
+      <>
+        <Classroom />
+        <Dialogs onCommand={run} />
+      </>
+    );
   return (
     <>
       <SkipLinks onStage={onStage} />
@@ -87,6 +98,7 @@ function Page() {
       {page === 'build' && <Builder />}
       {page === 'lesson' && <Lesson />}
       {onStage && <Stage layout={layout} />}
+      {hasCompany && <Classroom />}
       <Dialogs onCommand={run} />
       {/* A lesson's sentence speaks for itself. */}
       {page !== 'lesson' && <Announcer />}

@@ -13,6 +13,7 @@ import type { View } from '../store/view';
 import { fetchTheRest } from '../ui/later';
 import { fetchPanelCode } from '../ui/panelCode';
 import { App } from './App';
+import { roleOf } from './classroom/role';
 import { createLibrary } from './gallery/library';
 import { fetchHeadStart, shipped } from './gallery/shipped';
 import { browserClock } from './playback/drawingLoop';
@@ -28,7 +29,7 @@ import { createTestHooks } from './shell/testHooks';
 /** Milliseconds for whoever acts at once. */
 const BREATH = 1_500;
 const shelf = () => window.localStorage;
-const store = createOrreryStore(firstView(), readDone(shelf));
+const store = createOrreryStore({ ...firstView(), ...roleOf(window) }, readDone(shelf));
 const session = createSession({
   store,
   createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
@@ -50,7 +51,8 @@ store.subscribe((after, before) => {
   if (after.place !== before.place) void fetchPanels(after.place);
 });
 document.addEventListener('visibilitychange', () => {
-  if (document.hidden) session.pause();
+  // Another window may be looking on.
+  if (document.hidden && store.getState().view.classroom === null) session.pause();
 });
 prefersReducedMotion().addEventListener('change', ({ matches }) => {
   changeView(store, { reducedMotion: matches });

@@ -2,6 +2,7 @@ import { type Command, processIo } from './io';
 
 /** `tsx src/cli/run.ts COMMAND …`: the one file here that is a process; see README.md for the commands. */
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
+  start: async () => (await import('./start')).start,
   sim: async () => (await import('./sim')).sim,
   serve: async () => (await import('./serve')).serve,
   fuzz: async () => (await import('./fuzz')).fuzz,

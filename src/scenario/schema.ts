@@ -303,6 +303,7 @@ const lessonStep = v.pipe(
     facts: v.optional(v.record(name, fact), {}),
     focus: v.optional(v.array(v.string()), []),
     noteRef: v.optional(noteCode, ''),
+    notes: v.optional(bilingual),
     panels: v.optional(v.nullable(panels), null),
     ask: v.optional(v.nullable(question), null),
   }),

@@ -93,6 +93,8 @@ export interface LessonStep {
   readonly focus: readonly string[];
   /** Code of the study note, e.g. E5; '' = none. */
   readonly noteRef: string;
+  /** For whoever presents it; only the speaker view shows them. */
+  readonly notes?: Bilingual;
   /** Panels of this step; null = those of the scenario. */
   readonly panels: readonly PanelName[] | null;
   readonly ask: Question | null;

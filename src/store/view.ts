@@ -64,6 +64,12 @@ export interface View {
   readonly hint: boolean;
   /** The screen is black, so that the class looks at whoever speaks. */
   readonly isBlack: boolean;
+  /** What this window is in a class: the presenter's `speaker` view, the `mirror` of the wall in it, or a `follower`'s phone. */
+  readonly role: 'own' | 'speaker' | 'mirror' | 'follower';
+  /** Others look at what it shows, or are asked for just now: the `speaker` view, or a `class`. null = nobody. */
+  readonly classroom: 'joined' | 'speaker' | 'class' | null;
+  /** A presenter turns the pages. */
+  readonly isLed: boolean;
   /** By lesson: the address of the end from which Next has led into it. */
   readonly ledFrom: Readonly<Record<string, string>>;
 }
@@ -126,6 +132,9 @@ export const defaultView: View = {
   free: false,
   hint: false,
   isBlack: false,
+  role: 'own',
+  classroom: null,
+  isLed: false,
   ledFrom: {},
 };
 

@@ -204,7 +204,7 @@ export class FixturePlayer implements Player {
       schedulingMatrix: null,
       schedulingTrial: null,
       schedulingPacking: null,
-      schedulingSheets: { pods: [], nodes: [] },
+      schedulingSheets: { events: [], pods: [], nodes: [] },
       schedulingTopology: null,
       schedulingProfiles: null,
       view: { at: 0, step: 0, event: null, objects: [] },

@@ -14,6 +14,7 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
   ['kernel', /^src\/kernel\//, /^(xstate|@noble\/hashes\/.*)$/],
   ['kube', /^src\/kube\//, /^$/],
   ['link', /^src\/link\//, /^$/],
+  ['following', /^src\/following\//, /^(mqtt|valibot|@noble\/.*)$/],
   // Panels say of themselves where they stand; scenarios and links read it.
   [
     'components',
@@ -33,7 +34,7 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
   [
     'cli',
     /^src\/cli\//,
-    /^(node:.*|d3-array|yaml|vite|@playwright\/test|@bufbuild\/protobuf\/wire|selfsigned|sirv)$/,
+    /^(node:.*|d3-array|yaml|vite|@playwright\/test|@bufbuild\/protobuf\/wire|selfsigned|sirv|aedes|ws|uqr)$/,
   ],
 ];
 /** The command line needs no page. */

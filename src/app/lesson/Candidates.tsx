@@ -46,6 +46,7 @@ function Offered({ index, among, stage, size }: Props & { index: number; among: 
             aria-label={id.slice(id.lastIndexOf('/') + 1)}
             aria-pressed={picked === id}
             data-option={i + 1}
+            data-candidate={id}
             style={{ left: place.x, top: place.y, width: place.width, height: place.height }}
             onClick={() => moves.answer({ kind: 'entity', entity: id })}
           >

@@ -113,6 +113,17 @@ function More() {
         >
           {words.share}
         </button>
+        {view.role === 'own' &&
+          (['speaker', 'class'] as const).map((classroom) => (
+            <button
+              key={classroom}
+              type="button"
+              className="quiet"
+              onClick={() => changeView(store, { classroom })}
+            >
+              {words[classroom]}
+            </button>
+          ))}
         <button type="button" className="quiet" onClick={() => setSource(true)}>
           {words.source}
         </button>

@@ -27,7 +27,7 @@ import { besideEnd, sharesOf } from './room';
 import { createScreening } from './screening';
 import { Told } from './Told';
 import { Unknown } from './Unknown';
-import { useScreen, useWatching, type Watching, WatchingContext } from './watching';
+import { useScreen, useWatching, type Watching, WatchingContext, watchingIn } from './watching';
 
 // It brings the words for every reason along.
 const LessonCard = part(() => import('./LessonCard'));
@@ -36,9 +36,18 @@ const End = part(() => import('./End'));
 
 /** One sentence, one picture, one thing that moves, and the way on always at the same place. */
 export function LessonPage() {
+  const next = useNextLesson();
+  return (
+    <WatchingContext value={useFilms(next)}>
+      <Frame next={next} />
+    </WatchingContext>
+  );
+}
+
+/** Plays the step that the address names; behind the last one comes the `next` lesson. */
+export function useFilms(next: CatalogueEntry | null): Watching {
   const orrery = useOrrery();
   const { store, session } = orrery;
-  const next = useNextLesson();
   const onEnd = useRef(() => {});
   onEnd.current = async () => {
     const here = await formatLink(await linkOf(store.getState()));
@@ -54,11 +63,11 @@ export function LessonPage() {
     return { screening, moves: createMoves(orrery, screening, () => onEnd.current()) };
   }, [orrery, store, session, input]);
   useArrivals(watching, input !== undefined);
-  return (
-    <WatchingContext value={watching}>
-      <Frame next={next} />
-    </WatchingContext>
-  );
+  useEffect(() => {
+    watchingIn(store).setState(watching, true);
+    return () => watchingIn(store).setState(null, true);
+  }, [store, watching]);
+  return watching;
 }
 
 /** Shows the step that the address names, and plays nothing while nobody looks. */
@@ -75,13 +84,14 @@ function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
     screening.go(step, isReturn ? 'ended' : 'playing');
   }, [screening, moves, isRunning, step, isReturn]);
   useEffect(() => {
-    const onHidden = () => document.hidden && screening.pause();
+    const onHidden = () =>
+      document.hidden && store.getState().view.classroom === null && screening.pause();
     document.addEventListener('visibilitychange', onHidden);
     return () => {
       document.removeEventListener('visibilitychange', onHidden);
       screening.close();
     };
-  }, [screening]);
+  }, [screening, store]);
 }
 
 function Frame({ next }: { readonly next: CatalogueEntry | null }) {
@@ -89,6 +99,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const { screening, moves } = useWatching();
   const lang = useOrreryState(({ view }) => view.lang);
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
+  const isLed = useOrreryState(({ view }) => view.isLed);
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const selection = useOrreryState((state) => nameOfSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
@@ -169,7 +180,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
           </>
         )}
       </main>
-      <Controls />
+      {!isLed && <Controls />}
     </div>
   );
 }

@@ -44,6 +44,8 @@ interface LessonTexts {
   readonly tryIt: string;
   readonly exploreHere: string;
   readonly share: string;
+  readonly speaker: string;
+  readonly class: string;
   readonly numbers: string;
   readonly source: string;
   readonly copy: string;
@@ -90,6 +92,8 @@ const en: LessonTexts = {
   tryIt: 'Try it yourself',
   exploreHere: 'Explore from here',
   share: 'Share',
+  speaker: 'Speaker view',
+  class: 'Class on phones',
   numbers: 'Numbers',
   source: 'Source',
   copy: 'Copy',
@@ -136,6 +140,8 @@ const ko: LessonTexts = {
   tryIt: '직접 해 보기',
   exploreHere: '여기서 탐색하기',
   share: '공유',
+  speaker: '발표자 화면',
+  class: '휴대폰으로 함께 보기',
   numbers: '숫자',
   source: '원본 문서',
   copy: '복사',

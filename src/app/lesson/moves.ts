@@ -103,7 +103,8 @@ export function createMoves(
       store.setState(({ guesses }) => ({
         guesses: { ...guesses, [step]: { state: 'guessed', guess, answer: null } },
       }));
-      show(step + 1);
+      // In a class it is a vote, and the presenter says when the answer comes.
+      if (!store.getState().view.isLed) show(step + 1);
     },
     arrive: (step) => store.setState(({ guesses }) => ({ guesses: passed(guesses, step) })),
     explore(selection) {

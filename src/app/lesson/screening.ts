@@ -29,7 +29,16 @@ export interface Screening {
   pause(): void;
   /** To the end of what is being played. */
   finish(): void;
+  /** Where another window stands in a step: so does this one, now or as soon as the step has come. null = nobody leads. */
+  cue(cue: Cue | null): void;
   close(): void;
+}
+
+interface Cue {
+  readonly step: number;
+  /** null = at its end. */
+  readonly millis: number | null;
+  readonly isPlaying: boolean;
 }
 
 export type Arrival = 'playing' | 'ended';
@@ -52,6 +61,7 @@ export function createScreening({ store, query, clock }: Parts): Screening {
     put(screen.getState().millis + Math.min(seconds, LONGEST_FRAME) * 1_000),
   );
   let asked = 0;
+  let cued: Cue | null = null;
 
   const lesson = () => store.getState().run?.input.scenario.lesson ?? [];
 
@@ -94,6 +104,7 @@ export function createScreening({ store, query, clock }: Parts): Screening {
     const isOver = shot?.isOver !== false;
     screen.setState({ step, film, millis, shot, state: isOver ? 'over' : 'playing' });
     if (!isOver) loop.start();
+    takeCue();
     // So that the next step is there as soon as it is wanted.
     if (last + 1 < steps.length) void sceneOf(last + 1);
   }
@@ -109,6 +120,16 @@ export function createScreening({ store, query, clock }: Parts): Screening {
   function pause(): void {
     loop.stop();
     if (screen.getState().state === 'playing') screen.setState({ state: 'paused' });
+  }
+
+  function takeCue(): void {
+    const { step, film } = screen.getState();
+    if (cued?.step !== step || film === null || store.getState().view.reducedMotion) return;
+    if (cued.millis !== null && cued.isPlaying) play(cued.millis);
+    else {
+      pause();
+      put(cued.millis ?? Number.POSITIVE_INFINITY);
+    }
   }
 
   function again(): void {
@@ -133,6 +154,10 @@ export function createScreening({ store, query, clock }: Parts): Screening {
     },
     pause,
     finish: () => put(Number.POSITIVE_INFINITY),
+    cue(cue) {
+      cued = cue;
+      takeCue();
+    },
     close() {
       asked += 1;
       loop.stop();

@@ -1,5 +1,7 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Store } from '../../store/store';
 import type { Facts } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
 import type { Moves } from './moves';
@@ -13,6 +15,15 @@ export interface Watching {
 }
 
 export const WatchingContext = createContext<Watching | null>(null);
+
+const watched = new WeakMap<Store, StoreApi<Watching | null>>();
+
+/** The same for whoever stands outside the page and shows it elsewhere; null = no lesson is watched. */
+export function watchingIn(store: Store): StoreApi<Watching | null> {
+  const known = watched.get(store) ?? createStore<Watching | null>()(() => null);
+  watched.set(store, known);
+  return known;
+}
 
 export function useWatching(): Watching {
   const watching = useContext(WatchingContext);

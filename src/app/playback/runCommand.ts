@@ -80,6 +80,8 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
     session.pause();
     changeView(store, { isBlack: true });
   },
+  speaker: changing(({ role }) => (role === 'own' ? { classroom: 'speaker' } : {})),
+  class: changing(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
   help: changing(({ keysOpen }) => ({ keysOpen: !keysOpen })),
   escape: letGo,
 };

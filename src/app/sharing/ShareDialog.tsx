@@ -309,7 +309,7 @@ function Code({ url, name }: { readonly url: string; readonly name: string }) {
 const QUIET = 4;
 
 /** One path: a code is a picture, not a thousand squares. */
-function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
+export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
   const { size, path } = useMemo(() => draw(text), [text]);
   return (
     <svg

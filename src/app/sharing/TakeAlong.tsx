@@ -76,12 +76,12 @@ export default function TakeAlong() {
     setBusy(false);
   }
 
-  const lists = (hasNodes ? (['pods', 'nodes'] as const) : []).map((name) => {
+  const lists = (hasNodes ? (['pods', 'nodes', 'events'] as const) : []).map((name) => {
     const csv = async () =>
       csvOf(rowsOfRecords((await session.query('schedulingSheets', {}))[name]));
     return { title: words[name], name, files: { csv } };
   });
-  async function events(): Promise<string> {
+  async function timeline(): Promise<string> {
     await session.computed();
     const records = (store.getState().run?.timeline.events ?? [])
       .filter(({ visible }) => visible)
@@ -96,7 +96,7 @@ export default function TakeAlong() {
   const all: Ware[] = [
     ...wares,
     ...lists,
-    { title: words.events, name: 'events', files: { csv: events } },
+    { title: words.timeline, name: 'timeline', files: { csv: timeline } },
     { title: words.trace, name: 'trace', files: { jsonl: trace } },
   ];
   return (

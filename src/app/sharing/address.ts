@@ -24,6 +24,8 @@ export interface Address {
   start(): () => void;
   /** Resolves when what the address bar says has been opened. */
   arrived(): Promise<void>;
+  /** Opens a fragment that somebody else has chosen, in place of this entry of the history. */
+  open(hash: string): Promise<void>;
   /** The same scenario with another seed, as a new entry of the history. */
   reseed(seed: number): void;
   /** The link of what is on the stage now, with its proof. A run that plays is paused for it. */
@@ -211,6 +213,11 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       if (bar.location.hash !== written) await new Promise((resolve) => setTimeout(resolve, 0));
       await arriving;
     },
+    open(hash) {
+      bar.history.replaceState(null, '', hash);
+      arriving = follow();
+      return arriving;
+    },
     async reseed(seed) {
       const { route, view } = await linkOf(store.getState());
       // What belongs to this very run stays behind: the moment, what was marked in it, what was done.
@@ -226,7 +233,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       return provenLink();
     },
     async urlOf(link) {
-      return `${bar.location.href.split('#')[0]}${await formatLink(link)}`;
+      return `${bar.location.href.replace(/[?#].*/s, '')}${await formatLink(link)}`;
     },
     async followAgain() {
       await follow();

@@ -153,6 +153,8 @@ const en: KeysTexts = {
     unfold: 'Unfold the numbers',
     language: 'Korean',
     black: 'Black screen, and back',
+    speaker: 'Speaker view, in a second window',
+    class: 'Let a class follow on its phones',
   },
   groups: {
     lesson: 'Lesson',
@@ -207,6 +209,8 @@ const ko: KeysTexts = {
     unfold: '숫자 펼치기',
     language: '영어',
     black: '검은 화면, 되돌리기',
+    speaker: '발표자 화면을 새 창에 열기',
+    class: '학생들이 휴대폰으로 함께 보기',
   },
   groups: {
     lesson: '레슨',

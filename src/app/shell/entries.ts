@@ -225,6 +225,8 @@ const titles: Readonly<Record<Command, Bilingual>> = {
   share: { en: 'Share this moment', ko: '이 순간 공유' },
   depth: { en: 'Back to the lesson', ko: '레슨으로 돌아가기' },
   black: { en: 'Black screen', ko: '검은 화면' },
+  speaker: { en: 'Speaker view, with notes and votes', ko: '발표자 화면: 노트와 투표' },
+  class: { en: 'Let a class follow on its phones', ko: '학생들이 휴대폰으로 함께 보기' },
   escape: { en: 'Let go of the selection', ko: '선택 해제' },
   help: { en: 'Keyboard shortcuts', ko: '단축키' },
 };

@@ -36,6 +36,8 @@ export type Command =
   | 'share'
   | 'depth'
   | 'black'
+  | 'speaker'
+  | 'class'
   | 'escape'
   | 'help';
 
@@ -97,6 +99,8 @@ export type KeyText =
   | 'card'
   | 'unfold'
   | 'language'
+  | 'speaker'
+  | 'class'
   | 'black';
 
 export interface KeyRow<C extends string = Command> {
@@ -170,6 +174,8 @@ export const keyRows: readonly KeyRow[] = [
   { text: 'share', caps: ['L'], presses: { l: 'share' } },
   { text: 'depth', caps: ['E'], presses: { e: 'depth' } },
   { text: 'black', caps: ['.'], presses: { '.': 'black' } },
+  { text: 'speaker', caps: ['S'], presses: { s: 'speaker' } },
+  { text: 'class', caps: ['Shift S'], presses: { 'shift+s': 'class' } },
   { text: 'escape', caps: ['Esc'], presses: { escape: 'escape' } },
   { text: 'help', caps: ['?'], presses: { '?': 'help' } },
 ];
@@ -196,7 +202,14 @@ export const lessonRows: readonly KeyRow<LessonCommand>[] = [
 ];
 
 /** What can be done on every page. */
-const ANYWHERE: ReadonlySet<Command> = new Set(['help', 'palette', 'motion', 'escape']);
+const ANYWHERE: ReadonlySet<Command> = new Set([
+  'help',
+  'palette',
+  'motion',
+  'speaker',
+  'class',
+  'escape',
+]);
 
 /** The rows of the list that hold on every page. */
 export const everywhereRows: readonly KeyRow[] = keyRows.filter(({ presses }) =>
@@ -359,6 +372,8 @@ const groupOf: Readonly<Record<Command, KeyGroup>> = {
   share: 'page',
   depth: 'page',
   black: 'page',
+  speaker: 'page',
+  class: 'page',
   escape: 'page',
   help: 'page',
 };

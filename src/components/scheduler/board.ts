@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
-import type { KubeObject, Node, Pod } from '../../kube/types';
+import type { KubeEvent, KubeObject, Node, Pod } from '../../kube/types';
 import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
@@ -245,7 +245,7 @@ export function profiles(moment: Moment, ask: About & { readonly sides: readonly
   return onCase(moment, ask, (found) => profilesOf(found, written, ask.sides));
 }
 
-/** All pods and nodes as rows of a spreadsheet, with what a placement is calculated from. */
+/** All events, pods and nodes as rows of a spreadsheet, with what a placement is calculated from. */
 export function sheets(moment: Moment, _: object) {
   const objects = storedAt(moment);
   const pods = objects.filter(isPod);
@@ -260,6 +260,19 @@ export function sheets(moment: Moment, _: object) {
   const isReady = ({ status }: Pod | Node) =>
     status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
   return {
+    events: objects
+      .filter((one): one is KubeEvent => one.kind === 'Event')
+      .map((event) => ({
+        time: (event.eventTime ?? event.firstTimestamp ?? '').slice(0, 19).replace('T', ' '),
+        from: event.source.component ?? event.reportingComponent,
+        object: `${event.involvedObject.kind.toLowerCase()}/${event.involvedObject.name}`,
+        type: event.type,
+        reason: event.reason,
+        count: event.series?.count ?? event.count ?? 1,
+        message: event.message,
+      }))
+      // The store has them by name.
+      .sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time)),
     pods: pods.map((pod) => ({
       namespace: pod.metadata.namespace,
       pod: pod.metadata.name,
