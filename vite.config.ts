@@ -138,8 +138,19 @@ function preloadPage(): Plugin {
   };
 }
 
+/** A browser enlarges `vw` and `vh` with the page (`zoomOf`); in every sheet of style they go on meaning the window. */
+const windowUnits = {
+  postcssPlugin: 'window-units',
+  Once(sheet: { walkDecls(visit: (declaration: { value: string }) => void): void }) {
+    sheet.walkDecls((declaration) => {
+      declaration.value = declaration.value.replace(/[\d.]+d?v[wh]\b/g, 'calc($& / var(--zoom))');
+    });
+  },
+};
+
 export default defineConfig({
   base: './',
+  css: { postcss: { plugins: [windowUnits] } },
   plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage()],
   worker: {
     format: 'es',

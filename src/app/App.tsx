@@ -43,6 +43,8 @@ const Palette = part(() => import('./shell/Palette'), { Frame });
 const Open = part(() => import('./sharing/OpenDialog'), { Frame });
 const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });
+const MomentCode = part(() => import('./sharing/MomentCode'), { Frame });
+const Presenting = part(() => import('./shell/Presenting'));
 
 export function App({ orrery }: { orrery: Orrery }) {
   const { store, address } = orrery;
@@ -143,9 +145,8 @@ function Frame({ children }: { readonly children: ReactNode }) {
 /** What opens over the page; at most one at a time is asked for. */
 function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const hasRun = useOrreryState(({ run }) => run !== null);
-  const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack } = useOrreryState(
-    ({ view }) => view,
-  );
+  const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
+    useOrreryState(({ view }) => view);
   return (
     <>
       {keysOpen && <Keys />}
@@ -153,6 +154,8 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {incoming !== null && <Open incoming={incoming} />}
       {manifests !== null && hasRun && <Manifests wish={manifests} />}
       {shareOpen && hasRun && <Share />}
+      {qrOpen && hasRun && <MomentCode />}
+      {presenting !== null && <Presenting />}
       {isBlack && <Black />}
     </>
   );

@@ -45,10 +45,12 @@ export function writePreferences(shelf: () => Shelf, changes: Partial<Preference
 
 /** What changed between two views and is worth remembering; null = nothing. */
 export function preferenceChanges(before: View, after: View): Partial<Preferences> | null {
+  // The look of a presentation is not the viewer's choice.
+  const isChosen = before.presenting === null && after.presenting === null;
   const changes: Partial<Preferences> = {
     ...(before.lang !== after.lang && { lang: after.lang }),
     ...(before.bothLanguages !== after.bothLanguages && { bothLanguages: after.bothLanguages }),
-    ...(before.theme !== after.theme && { theme: after.theme }),
+    ...(isChosen && before.theme !== after.theme && { theme: after.theme }),
     ...(before.reducedMotion !== after.reducedMotion && { reducedMotion: after.reducedMotion }),
     ...(before.letterKeys !== after.letterKeys && { letterKeys: after.letterKeys }),
     ...(before.hint && !after.hint && { hintSeen: true }),

@@ -64,6 +64,10 @@ export interface View {
   readonly hint: boolean;
   /** The screen is black, so that the class looks at whoever speaks. */
   readonly isBlack: boolean;
+  /** While one presents: the theme to which one returns afterwards; else null. */
+  readonly presenting: Theme | null;
+  /** The code of this moment's link fills the screen. */
+  readonly qrOpen: boolean;
   /** By lesson: the address of the end from which Next has led into it. */
   readonly ledFrom: Readonly<Record<string, string>>;
 }
@@ -73,6 +77,7 @@ export const nothingOpen = {
   keysOpen: false,
   paletteOpen: false,
   shareOpen: false,
+  qrOpen: false,
   incoming: null,
   manifests: null,
 } as const;
@@ -126,6 +131,8 @@ export const defaultView: View = {
   free: false,
   hint: false,
   isBlack: false,
+  presenting: null,
+  qrOpen: false,
   ledFrom: {},
 };
 
@@ -143,6 +150,13 @@ export interface Cutting {
 const themes: readonly Theme[] = ['light', 'dark', 'projector'];
 export function nextTheme(theme: Theme): Theme {
   return themes[(themes.indexOf(theme) + 1) % themes.length] ?? 'light';
+}
+
+/** Begins to present, in the projector's look, or ends it. */
+export function togglePresenting({ presenting, theme }: View): Partial<View> {
+  return presenting === null
+    ? { presenting: theme, theme: 'projector' }
+    : { presenting: null, theme: presenting };
 }
 
 export function otherLang(lang: Lang): Lang {

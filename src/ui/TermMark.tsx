@@ -3,7 +3,7 @@ import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Bilingual } from '../scenario/types';
 import { TERMS } from './glossary';
 import { useOrrery, useOrreryState } from './orrery';
-import { rectOf } from './size';
+import { rectOf, zoomAt } from './size';
 
 interface TermMarkProps {
   /** English name in the glossary. */
@@ -25,10 +25,16 @@ export function TermMark({ name, text, lang }: TermMarkProps) {
   useLayoutEffect(() => {
     if (!isOpen || word.current === null || card.current === null) return;
     const { left, bottom } = rectOf(word.current);
-    const most =
-      window.innerWidth / (word.current.currentCSSZoom ?? 1) - card.current.offsetWidth - MARGIN;
+    const most = window.innerWidth / zoomAt(word.current) - card.current.offsetWidth - MARGIN;
     card.current.style.left = `${Math.max(MARGIN, Math.min(left, most))}px`;
     card.current.style.top = `${bottom + 8}px`;
+  }, [isOpen]);
+  useEffect(() => {
+    if (!isOpen) return;
+    // The page's own Escape would keep the browser from closing the card.
+    const onKey = (event: KeyboardEvent) => event.key === 'Escape' && event.stopPropagation();
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
   }, [isOpen]);
   const term = TERMS.find((one) => one.name.en === name);
   if (term === undefined) return text;

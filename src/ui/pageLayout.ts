@@ -20,6 +20,16 @@ export function layoutOf(width: number, theme: Theme, height = LOW): Layout {
   return width >= 960 ? 'medium' : 'narrow';
 }
 
+/** The largest windows in which a page is laid out as it is. No media query of that page lies above them. */
+const LARGEST = { wall: [1366, 768], lesson: [1440, 900], desk: [1920, 1080] } as const;
+
+/** By how much everything is enlarged in a window of this size, in CSS pixels; never less than 1. */
+export function zoomOf(width: number, height: number, theme: Theme, page: string): number {
+  const isWall = theme === 'projector' && (page === 'lesson' || page === 'stage');
+  const [wide, high] = LARGEST[isWall ? 'wall' : page === 'lesson' ? 'lesson' : 'desk'];
+  return Math.max(1, Math.min(width / wide, height / high));
+}
+
 export function variantOf(layout: Layout): Variant {
   return layout === 'article' || layout === 'projector' ? layout : 'study';
 }

@@ -19,6 +19,8 @@ const SHOWN = [
     ? [
         { width: 1440, height: 900, theme: 'light' },
         { width: 1024, height: 768, theme: 'projector' },
+        // Every larger wall is this one, enlarged.
+        { width: 1366, height: 768, theme: 'projector' },
       ]
     : []),
 ];
@@ -26,7 +28,7 @@ const SHOWN = [
 for (const id of WATCHED)
   for (const { width, height, theme } of SHOWN)
     for (const lang of isFull || width === 390 ? ['en', 'ko'] : ['en'])
-      test(`${id} fits at ${width}×${height} in every step, ${lang}`, async ({ page }) => {
+      test(`${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`, async ({ page }) => {
         await page.setViewportSize({ width, height });
         // Every step stands at once: what plays first would be pressed to its end instead of on.
         await reduceMotion(page);
@@ -35,6 +37,7 @@ for (const id of WATCHED)
         await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
         const keys = keysThrough(id);
         const faults: string[] = [];
+        const heights = new Set<number>();
         for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
           expect(step).toBeLessThanOrEqual(20);
           await expect(sentence(page)).toHaveAttribute('data-step', String(step));
@@ -45,10 +48,12 @@ for (const id of WATCHED)
           else if (Number(keys[step - 2]) > 0)
             await expect(page.locator('.option.was .verdict')).toBeVisible();
           for (const fault of await faultsOf(page)) faults.push(`step ${step}: ${fault}`);
+          heights.add(await page.locator('#stage').evaluate((stage) => stage.clientHeight));
           await page.keyboard.press(keys[step - 1] ?? 'PageDown');
           await expect(sentence(page)).not.toHaveAttribute('data-step', String(step));
         }
         for (const fault of await faultsOf(page)) faults.push(`end: ${fault}`);
+        if (theme === 'projector' && heights.size > 1) faults.push(`the stage is ${[...heights]} high`);
         expect(faults).toEqual([]);
       });
 

@@ -3,6 +3,7 @@ import { obstacleToActing } from '../../store/acting';
 import { selectionOfName } from '../../store/selection';
 import { select } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { zoomAt } from '../../ui/size';
 import { texts } from './texts';
 import { toolOffers, toolsFor } from './useTarget';
 
@@ -46,8 +47,8 @@ export function PointerMenu() {
     if (place === null || list === null) return;
     list.showPopover();
     const { width, height } = list.getBoundingClientRect();
-    list.style.left = `${Math.min(place.x, window.innerWidth - width - 8)}px`;
-    list.style.top = `${Math.min(place.y, window.innerHeight - height - 8)}px`;
+    list.style.left = `${Math.min(place.x, window.innerWidth - width - 8) / zoomAt(list)}px`;
+    list.style.top = `${Math.min(place.y, window.innerHeight - height - 8) / zoomAt(list)}px`;
     list.querySelector('button')?.focus();
   }, [place]);
 

@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react';
 import { changeView } from '../../store/store';
-import { otherLang, type Theme } from '../../store/view';
+import { otherLang, type Theme, togglePresenting } from '../../store/view';
 import { part } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -112,6 +112,19 @@ function More() {
           onClick={() => changeView(store, { shareOpen: true })}
         >
           {words.share}
+        </button>
+        <button type="button" className="quiet" onClick={() => changeView(store, { qrOpen: true })}>
+          {words.qr}
+        </button>
+        <button
+          type="button"
+          className="quiet"
+          onClick={() => {
+            setOpen(false);
+            changeView(store, togglePresenting(view));
+          }}
+        >
+          {view.presenting === null ? words.present : words.stopPresenting}
         </button>
         <button type="button" className="quiet" onClick={() => setSource(true)}>
           {words.source}

@@ -137,6 +137,9 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
     const isMouse = detail > 0 && target instanceof Element;
     if (isMouse && target.closest('.menu, dialog, input, select') === null)
       stage.current?.focus({ preventScroll: true });
+    // An answer cannot be pressed again: the focus goes to the way on, not to nowhere.
+    else if (target instanceof Element && target.matches('[data-option]:focus'))
+      document.querySelector<HTMLElement>('.steps .next')?.focus();
   }
 
   return (

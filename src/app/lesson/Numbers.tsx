@@ -29,7 +29,12 @@ function Folded({ load }: { load: () => Promise<NumbersOf> }) {
   const close = () => setNumbers(null);
   useLayoutEffect(() => {
     if (!isOpen) return;
-    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && setNumbers(null);
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      // It closes this and nothing behind it.
+      event.preventDefault();
+      setNumbers(null);
+    };
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
   }, [isOpen]);

@@ -53,7 +53,9 @@ function Earlier({ index, aside }: { index: number; aside: Shares['aside'] }) {
   const said = `${mine.text} (${yourGuess}): ${isIt ? soItIs : (mine.because ?? '')}`;
   return (
     <p className="earlier-guess" lang={lang} style={{ left: aside.x, width: aside.width }}>
-      <b data-right={isIt}>{isIt ? '✓' : '✗'}</b>{' '}
+      <b data-right={isIt} aria-hidden="true">
+        {isIt ? '✓' : '✗'}
+      </b>{' '}
       <Words segments={renderNarration(said, { ...own, ...answer.facts }, lang)} lang={lang} />
     </p>
   );
@@ -136,8 +138,15 @@ function Hung({ asked, stage, size, aside, asks }: Props & { asked: Asked }) {
                 )}
                 <span lang={lang}>
                   <Words segments={renderNarration(option.text, facts, lang)} lang={lang} />
-                  {isMine && <em>{words.yourGuess}</em>}
-                  {isIt && <span className="unseen">{words.soItIs}</span>}
+                  {isMine && (
+                    <>
+                      <span className="unseen">, </span>
+                      <em>{words.yourGuess}</em>
+                    </>
+                  )}
+                  {isAnswered && (
+                    <span className="unseen">{isIt ? `, ${words.soItIs}. ` : '. '}</span>
+                  )}
                   {why !== null && (
                     <small>
                       <Words segments={renderNarration(why, facts, lang)} lang={lang} />

@@ -2,6 +2,7 @@ import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'reac
 import type { Clause, LessonStep, Topic } from '../../scenario/types';
 import { type Lang, secondLang } from '../../store/view';
 import { termsBefore, termsIn, withTerms } from '../../ui/glossary';
+import { part } from '../../ui/later';
 import {
   chooseFrom,
   type Facts,
@@ -13,6 +14,9 @@ import { useOrreryState } from '../../ui/orrery';
 import { Words } from './Sentence';
 import { questionOf } from './segments';
 import { useAsked, useFacts, useScreen } from './watching';
+
+// Nothing of it is seen, so the first picture does not wait for it.
+const Spoken = part(() => import('./Spoken'));
 
 /**
  * The sentence of the step. Each clause is grey until the run has come to its moment, and nothing moves when it turns
@@ -49,31 +53,35 @@ export function Told() {
   );
   const langs = second === null ? [lang] : [lang, second];
   return (
-    <div ref={box} className="say" aria-live="polite">
-      {langs.map((one, i) => (
-        // Another sentence is another element: a reader hears it once, whatever turns to ink in it.
-        <p
-          key={`${shown} ${one}`}
-          lang={one}
-          className={i > 0 ? 'second' : ''}
-          data-step={shown + 1}
-        >
-          {shown === lesson?.length
-            ? plainText(renderNarration(closing?.takeaway[one] ?? '', lastFacts ?? {}, one))
-            : clauses.map((clause, index) => (
-                <Fragment key={keyOf(clause)}>
-                  <span className={isAnswering || index < told ? '' : 'later'}>
-                    <Words segments={words[one][index] ?? []} lang={one} />
-                  </span>{' '}
-                </Fragment>
-              ))}
-          {ask !== null && (
-            <b className={isAsking ? 'asks' : 'asks later'}>
-              <Words segments={renderNarration(ask.question[one], facts, one)} lang={one} />
-            </b>
-          )}
-        </p>
-      ))}
+    <div id="narration" aria-live="polite">
+      <div ref={box} className="say">
+        {langs.map((one, i) => (
+          // Another sentence is another element: a reader hears it once, whatever turns to ink in it.
+          <p
+            key={`${shown} ${one}`}
+            lang={one}
+            className={i > 0 ? 'second' : ''}
+            data-step={shown + 1}
+          >
+            {shown === lesson?.length
+              ? plainText(renderNarration(closing?.takeaway[one] ?? '', lastFacts ?? {}, one))
+              : clauses.map((clause, index) => (
+                  <Fragment key={keyOf(clause)}>
+                    <span className={isAnswering || index < told ? '' : 'later'}>
+                      <Words segments={words[one][index] ?? []} lang={one} />
+                    </span>{' '}
+                  </Fragment>
+                ))}
+            {ask !== null && (
+              // Another element once it is asked, so that it is heard then.
+              <b key={String(isAsking)} className={isAsking ? 'asks' : 'asks later'}>
+                <Words segments={renderNarration(ask.question[one], facts, one)} lang={one} />
+              </b>
+            )}
+          </p>
+        ))}
+      </div>
+      {step >= 0 && <Spoken />}
     </div>
   );
 }

@@ -44,6 +44,9 @@ interface LessonTexts {
   readonly tryIt: string;
   readonly exploreHere: string;
   readonly share: string;
+  readonly qr: string;
+  readonly present: string;
+  readonly stopPresenting: string;
   readonly numbers: string;
   readonly source: string;
   readonly copy: string;
@@ -90,6 +93,9 @@ const en: LessonTexts = {
   tryIt: 'Try it yourself',
   exploreHere: 'Explore from here',
   share: 'Share',
+  qr: 'QR code',
+  present: 'Present',
+  stopPresenting: 'Stop presenting',
   numbers: 'Numbers',
   source: 'Source',
   copy: 'Copy',
@@ -136,6 +142,9 @@ const ko: LessonTexts = {
   tryIt: '직접 해 보기',
   exploreHere: '여기서 탐색하기',
   share: '공유',
+  qr: 'QR 코드',
+  present: '발표',
+  stopPresenting: '발표 끝내기',
   numbers: '숫자',
   source: '원본 문서',
   copy: '복사',

@@ -1,7 +1,7 @@
 import { nextRate } from '../../player/pace';
 import { toggleBookmark } from '../../store/marks';
 import { changeView, type Store, select } from '../../store/store';
-import type { View } from '../../store/view';
+import { togglePresenting, type View } from '../../store/view';
 import { walkToCause, walkToEffect } from '../inspector/walking';
 import type { Command } from '../shell/keymap';
 import { backToLesson } from './depth';
@@ -80,6 +80,12 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
     session.pause();
     changeView(store, { isBlack: true });
   },
+  present: changing(togglePresenting),
+  qr({ store, session }) {
+    if (!('route' in store.getState().place)) return;
+    session.pause();
+    changeView(store, { qrOpen: true });
+  },
   help: changing(({ keysOpen }) => ({ keysOpen: !keysOpen })),
   escape: letGo,
 };
@@ -90,14 +96,16 @@ function changing(
   return (page) => changeView(page.store, changes(page.store.getState().view, page));
 }
 
-/** What lies on top goes first: the sheet, then the selection. */
+/** What lies on top goes first: the sheet, then the selection, then the presentation. */
 function letGo({ store, hasInspectorColumn }: Surroundings): void {
-  const { view } = store.getState();
+  const { view, selection } = store.getState();
   if (view.marksOpen) changeView(store, { marksOpen: false });
   else if (view.cutting !== null) changeView(store, { cutting: null });
   else if (view.maximized) changeView(store, { maximized: false });
   else if (view.inspectorOpen === true && !hasInspectorColumn()) {
     changeView(store, { inspectorOpen: null });
+  } else if (selection === null && view.presenting !== null) {
+    changeView(store, togglePresenting(view));
   } else {
     select(store, null);
   }

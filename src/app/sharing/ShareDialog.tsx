@@ -1,6 +1,5 @@
 import './share.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { encode } from 'uqr';
 import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
 import { part } from '../../ui/later';
@@ -9,6 +8,7 @@ import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
 import { Modal } from '../shell/Modal';
+import { QrCode } from './QrCode';
 import { fileOfRun, fork } from './runAsFile';
 import {
   hasChanges,
@@ -303,34 +303,6 @@ function Code({ url, name }: { readonly url: string; readonly name: string }) {
       {isShown && <QrCode text={url} label={words.qrLabel(name)} />}
     </div>
   );
-}
-
-/** Modules of quiet around the code that the standard asks for. */
-const QUIET = 4;
-
-/** One path: a code is a picture, not a thousand squares. */
-function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
-  const { size, path } = useMemo(() => draw(text), [text]);
-  return (
-    <svg
-      className="qr"
-      viewBox={`0 0 ${size} ${size}`}
-      role="img"
-      aria-label={label}
-      shapeRendering="crispEdges"
-    >
-      <rect width={size} height={size} className="qr-paper" />
-      <path d={path} className="qr-ink" />
-    </svg>
-  );
-}
-
-function draw(text: string): { readonly size: number; readonly path: string } {
-  const { data, size } = encode(text, { ecc: 'M', border: QUIET });
-  const path = data.flatMap((row, y) =>
-    row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])),
-  );
-  return { size, path: path.join('') };
 }
 
 /** A link in the forms in which others want it. */

@@ -75,16 +75,18 @@ const HEADING = 40;
 /** With a `heading`, that stands above it. */
 export async function stillOf(part: Element, title: string, heading = ''): Promise<Still> {
   await document.fonts.ready;
-  const origin = part.getBoundingClientRect();
-  const sheet: Sheet = { origin, defs: [], names: new Map(), letters: new Map() };
-  const body = [...part.children].map((child) => painted(child, sheet)).join('');
+  const { origin, sheet, body, bottom } = atOwnSize(() => {
+    const origin = part.getBoundingClientRect();
+    const sheet: Sheet = { origin, defs: [], names: new Map(), letters: new Map() };
+    const body = [...part.children].map((child) => painted(child, sheet)).join('');
+    return { origin, sheet, body, bottom: lowest(part) };
+  });
   // A drawing's ground reaches to its edges; words need paper around them.
   const margin = part.matches('.picture') ? 0 : MARGIN;
   const isScrolled = getComputedStyle(part).overflowY !== 'visible';
   const width = Math.ceil(origin.width) + 2 * margin;
   const above = heading === '' ? 0 : HEADING;
-  const height =
-    Math.ceil(isScrolled ? origin.height : lowest(part) - origin.top) + 2 * margin + above;
+  const height = Math.ceil(isScrolled ? origin.height : bottom - origin.top) + 2 * margin + above;
   const paper = { x: -margin, y: -margin - above, width, height };
   const line = { x: MARGIN - margin, y: -above, width, height: 24 };
   const head = {
@@ -103,6 +105,17 @@ export async function stillOf(part: Element, title: string, heading = ''): Promi
     tag('style', {}, escaped(await typefaces(sheet.letters))),
   ];
   return { svg: `${tag('svg', head, `\n${inside.join('\n')}\n`)}\n`, width, height };
+}
+
+/** On a wall boxes are measured enlarged and letters are not: for this moment the page has its own size. */
+function atOwnSize<T>(measure: () => T): T {
+  const { style, offsetWidth } = document.body;
+  Object.assign(style, { width: `${offsetWidth}px`, zoom: '1' });
+  try {
+    return measure();
+  } finally {
+    Object.assign(style, { width: '', zoom: '' });
+  }
 }
 
 function lowest(part: Element): number {

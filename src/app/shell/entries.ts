@@ -223,6 +223,8 @@ const titles: Readonly<Record<Command, Bilingual>> = {
   console: { en: 'Console: kubectl and etcdctl', ko: '콘솔: kubectl과 etcdctl' },
   palette: { en: 'Find', ko: '찾기' },
   share: { en: 'Share this moment', ko: '이 순간 공유' },
+  present: { en: 'Present in full screen, or stop', ko: '전체 화면으로 발표, 끝내기' },
+  qr: { en: 'QR code of this moment', ko: '이 순간의 QR 코드' },
   depth: { en: 'Back to the lesson', ko: '레슨으로 돌아가기' },
   black: { en: 'Black screen', ko: '검은 화면' },
   escape: { en: 'Let go of the selection', ko: '선택 해제' },
@@ -256,7 +258,7 @@ const possible: Readonly<Partial<Record<Command, (state: State) => boolean>>> = 
 };
 
 /** Off the stage there is no run to command. */
-const anywhere: ReadonlySet<string> = new Set<Command>(['help', 'motion']);
+const anywhere: ReadonlySet<string> = new Set<Command>(['help', 'motion', 'present']);
 
 function commandEntries(state: State): Entry[] {
   const onStage = state.place.page === 'stage' && state.run !== null;

@@ -34,6 +34,8 @@ export type Command =
   | 'console'
   | 'palette'
   | 'share'
+  | 'present'
+  | 'qr'
   | 'depth'
   | 'black'
   | 'escape'
@@ -87,6 +89,8 @@ export type KeyText =
   | 'maximize'
   | 'palette'
   | 'share'
+  | 'present'
+  | 'qr'
   | 'depth'
   | 'escape'
   | 'help'
@@ -168,6 +172,8 @@ export const keyRows: readonly KeyRow[] = [
     presses: { '/': 'palette', 'ctrl+k': 'palette' },
   },
   { text: 'share', caps: ['L'], presses: { l: 'share' } },
+  { text: 'present', caps: ['P'], presses: { p: 'present' } },
+  { text: 'qr', caps: ['Q'], presses: { q: 'qr' } },
   { text: 'depth', caps: ['E'], presses: { e: 'depth' } },
   { text: 'black', caps: ['.'], presses: { '.': 'black' } },
   { text: 'escape', caps: ['Esc'], presses: { escape: 'escape' } },
@@ -196,7 +202,14 @@ export const lessonRows: readonly KeyRow<LessonCommand>[] = [
 ];
 
 /** What can be done on every page. */
-const ANYWHERE: ReadonlySet<Command> = new Set(['help', 'palette', 'motion', 'escape']);
+const ANYWHERE: ReadonlySet<Command> = new Set([
+  'help',
+  'palette',
+  'motion',
+  'present',
+  'qr',
+  'escape',
+]);
 
 /** The rows of the list that hold on every page. */
 export const everywhereRows: readonly KeyRow[] = keyRows.filter(({ presses }) =>
@@ -357,6 +370,8 @@ const groupOf: Readonly<Record<Command, KeyGroup>> = {
   motion: 'view',
   palette: 'page',
   share: 'page',
+  present: 'view',
+  qr: 'page',
   depth: 'page',
   black: 'page',
   escape: 'page',

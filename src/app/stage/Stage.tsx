@@ -126,9 +126,11 @@ export function Stage({ layout }: { layout: Layout }) {
           )}
           {layout === 'article' && <ArticleAfter />}
         </main>
-        {layout === 'projector' && <Caption />}
-        <Chain />
-        {layout !== 'article' && <Branches />}
+        <div className="under-stage">
+          {layout === 'projector' && <Caption />}
+          <Chain />
+          {layout !== 'article' && <Branches />}
+        </div>
         {isSeen ? <TimelineStrip layout={strip} /> : <TimelineRoom layout={strip} />}
         {isDocked && <Dock layout={layout} />}
       </div>

@@ -2,6 +2,7 @@ import { memo, type ReactNode, type RefObject, useId, useLayoutEffect, useState 
 import { lanes } from '../../components/list';
 import type { Lang } from '../../store/view';
 import { formatSeconds } from '../../ui/axis';
+import { rectOf } from '../../ui/size';
 import { LAYERS_ABOVE, LAYERS_BELOW } from './draw';
 import type { Layout } from './layout';
 import { eventOf, type Target } from './targets';
@@ -243,7 +244,7 @@ export function useWidth(element: RefObject<HTMLElement | null>, initial: number
   useLayoutEffect(() => {
     const target = element.current;
     if (target === null) return;
-    const measure = () => setWidth(Math.max(1, Math.floor(target.getBoundingClientRect().width)));
+    const measure = () => setWidth(Math.max(1, Math.floor(rectOf(target).width)));
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(target);

@@ -12,6 +12,7 @@ import {
 import type { EventView, TimelineView } from '../../components/contract';
 import type { SeekTarget } from '../../player/types';
 import type { Lang } from '../../store/view';
+import { pointIn } from '../../ui/size';
 import { Canvas, LaneLabels, Playhead, PreviewRing, useWidth } from './Canvas';
 import { draw } from './draw';
 import type { TimelineChain } from './emphasis';
@@ -176,8 +177,7 @@ export function Plot(props: Props) {
     event.stopPropagation();
   };
   const lookAt = (event: PointerEvent<HTMLDivElement>) => {
-    const edge = event.currentTarget.getBoundingClientRect();
-    const [x, y] = [event.clientX - edge.left, event.clientY - edge.top];
+    const { x, y } = pointIn(event.currentTarget, event);
     preview.point(event.buttons > 0 ? null : targetAt(drawn, signs, x, y));
   };
 

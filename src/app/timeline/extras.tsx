@@ -1,5 +1,6 @@
 import { type PointerEvent, useRef } from 'react';
 import type { Lang } from '../../store/view';
+import { pointIn } from '../../ui/size';
 import { attrs, say } from '../../ui/svg';
 import { layerOf, round } from './draw';
 import { drawEmphasis, emphasise } from './emphasis';
@@ -37,7 +38,7 @@ interface OverviewProps {
 function Overview({ from, to, width, onPan }: OverviewProps) {
   const grip = useRef<number | null>(null);
   const shareAt = (event: PointerEvent<HTMLElement>) =>
-    (event.clientX - event.currentTarget.getBoundingClientRect().left) / width;
+    pointIn(event.currentTarget, event).x / width;
   return (
     <div
       className="tl-overview"

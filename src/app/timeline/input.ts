@@ -1,5 +1,6 @@
 /** What hands do on the plot: drag and press, rest on a mark, spread two fingers. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
+import { pointIn } from '../../ui/size';
 import type { Target } from './targets';
 
 export type ScrubPhase = 'start' | 'move' | 'end';
@@ -33,10 +34,7 @@ const GRIP_REACH = 16;
 /** Drag to scrub, press a mark to pick it. The gesture lives in a ref: it redraws nothing. */
 export function useScrub(input: ScrubInput) {
   const gesture = useRef<Gesture | null>(null);
-  const position = (event: PointerEvent<HTMLElement>) => {
-    const box = event.currentTarget.getBoundingClientRect();
-    return { x: event.clientX - box.left, y: event.clientY - box.top };
-  };
+  const position = (event: PointerEvent<HTMLElement>) => pointIn(event.currentTarget, event);
   const scrub = (held: Gesture, phase: ScrubPhase, x: number) => {
     held.at = input.timeAt(x - held.grip);
     input.onScrub(phase, held.at);
@@ -154,18 +152,17 @@ export function usePinch({ onStart, onPinch }: PinchInput) {
   return {
     down(event: PointerEvent<HTMLElement>): boolean {
       if (event.pointerType !== 'touch') return false;
-      fingers.current.set(event.pointerId, event.clientX);
+      fingers.current.set(event.pointerId, pointIn(event.currentTarget, event).x);
       if (fingers.current.size === 2) onStart();
       return fingers.current.size > 1;
     },
     move(event: PointerEvent<HTMLElement>): boolean {
       if (!fingers.current.has(event.pointerId)) return false;
       const before = spread();
-      fingers.current.set(event.pointerId, event.clientX);
+      fingers.current.set(event.pointerId, pointIn(event.currentTarget, event).x);
       if (fingers.current.size !== 2) return false;
       const after = spread();
-      const left = event.currentTarget.getBoundingClientRect().left;
-      onPinch(after.apart / before.apart, before.middle - left, before.middle - after.middle);
+      onPinch(after.apart / before.apart, before.middle, before.middle - after.middle);
       return true;
     },
     up(event: PointerEvent<HTMLElement>): void {

@@ -7,6 +7,7 @@
  */
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Axis } from '../../player/pace';
+import { pointIn } from '../../ui/size';
 
 export interface Zoom {
   /** How many times wider than the plot the whole axis is; 1 = everything is in view. */
@@ -147,7 +148,7 @@ export function useZoom(box: RefObject<HTMLElement | null>, at: number): ZoomHan
       const unit = UNITS[event.deltaMode] ?? 1;
       const [dx, dy] = [event.deltaX * unit, event.deltaY * unit];
       const isAside = event.shiftKey || Math.abs(dx) > Math.abs(dy);
-      const x = event.clientX - target.getBoundingClientRect().left;
+      const { x } = pointIn(target, event);
       const rate = event.ctrlKey ? PINCH_RATE : WHEEL_RATE;
       const changed = change((view, before) =>
         isAside

@@ -9,6 +9,7 @@ import { useAsked, useOtherBranch } from '../../../../ui/asking';
 import { printTime } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import { onResize } from '../../../../ui/pageLayout';
+import { zoomAt } from '../../../../ui/size';
 import type { PanelProps, Side } from '../../../panel';
 import type { Board, Tried } from '../../board';
 import { wordingOf } from '../../matrixView';
@@ -289,7 +290,9 @@ function Nothing({ answer, lang }: { readonly answer: unknown; readonly lang: La
 
 /** Pixels for rows: the window's, without the page's bars and what stands `around` the rows. */
 function useRoom(around: number): number {
-  return useSyncExternalStore(onResize, () => Math.max(260, window.innerHeight - 290 - around));
+  return useSyncExternalStore(onResize, () =>
+    Math.max(260, window.innerHeight / zoomAt(document.body) - 290 - around),
+  );
 }
 
 const MatrixTab = memo(function MatrixTab({

@@ -12,6 +12,7 @@ import {
   useState,
 } from 'react';
 import type { Lang } from '../../../../store/view';
+import { pointIn, zoomAt } from '../../../../ui/size';
 import { itemAt, namesOf } from '../../matrixView';
 import type { Box, Extent, PackingView } from '../../nodeViews';
 import { printAmount, sayRefusal } from '../../refusalWords';
@@ -127,10 +128,7 @@ export const Packing = memo(function Packing({
           aria-activedescendant={active < 0 ? undefined : `${id}${active}`}
           style={{ maxHeight: height }}
           onKeyDown={onKeyDown}
-          onClick={({ clientX, clientY, currentTarget }) => {
-            const { x, y } = currentTarget.getBoundingClientRect();
-            pickAt({ x: clientX - x, y: clientY - y });
-          }}
+          onClick={(event) => pickAt(pointIn(event.currentTarget, event))}
           onScroll={({ currentTarget }) =>
             setScrolled(Math.floor(currentTarget.scrollTop / plan.height))
           }
@@ -240,18 +238,20 @@ function useCarrying(
     if (list.current === null || handle.current === null) return;
     const ground = list.current;
     type Dragged = D3DragEvent<HTMLElement, unknown, Point>;
+    // d3 measures in the window's pixels.
+    const placeOf = ({ x, y }: Dragged) => ({ x: x / zoomAt(ground), y: y / zoomAt(ground) });
     const carrying = () =>
       drag<HTMLElement, unknown>()
         .container(ground)
-        .on('drag', ({ x, y }: Dragged) => {
-          setCarried({ x, y });
-          latest.current.over({ x, y });
+        .on('drag', (event: Dragged) => {
+          setCarried(placeOf(event));
+          latest.current.over(placeOf(event));
         })
         .on('end', () => setCarried(null));
     // A finger on the floor scrolls it.
     const ofTiles = carrying()
       .touchable(false)
-      .subject(({ x, y }: Dragged) => (latest.current.take({ x, y }) ? { x, y } : null));
+      .subject((event: Dragged) => (latest.current.take(placeOf(event)) ? { x: event.x, y: event.y } : null));
     const held = [select(handle.current).call(carrying()), select(ground).call(ofTiles)];
     return () => {
       for (const one of held) one.on('.drag', null);

@@ -1,0 +1,79 @@
+import './qrCode.css';
+import { type KeyboardEvent, useMemo } from 'react';
+import { encode } from 'uqr';
+import { printNumber } from '../../ui/narration';
+import { useOrreryState } from '../../ui/orrery';
+import { anywhereCommandFor, lessonCommandFor } from '../shell/keymap';
+import { Modal } from '../shell/Modal';
+import { isLocal, QR_MAX } from './sharedLink';
+import { texts } from './texts';
+
+interface QrScreenProps {
+  /** '' = it is still being written. */
+  readonly url: string;
+  /** What the code leads to, in the viewer's language. */
+  readonly line: string;
+  readonly onClose: () => void;
+}
+
+/**
+ * A code as large as the screen, for the last row. It says so when the link is too long to scan or opens on this
+ * computer only. Escape, Q, a clicker's keys and its button close it.
+ */
+export function QrScreen({ url, line, onClose }: QrScreenProps) {
+  const words = texts[useOrreryState(({ view }) => view.lang)];
+  function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
+    const command = lessonCommandFor(event) ?? anywhereCommandFor(event);
+    if (command !== 'qr' && command !== 'next' && command !== 'back') return;
+    event.preventDefault();
+    event.currentTarget.close();
+  }
+  return (
+    <Modal className="qr-screen" labelledBy="qr-line" onClose={onClose} onKeyDown={onKeyDown}>
+      {(close) => (
+        <>
+          {url.length > QR_MAX ? (
+            <p role="alert">{words.qrTooLong(printNumber(url.length), QR_MAX)}</p>
+          ) : (
+            url !== '' && <QrCode text={url} label={words.qrLabel(url)} />
+          )}
+          <h2 id="qr-line" tabIndex={-1} data-first-focus="">
+            {line}
+          </h2>
+          {isLocal(url) && <p>{words.local}</p>}
+          <button type="button" className="quiet" aria-label={words.close} onClick={close}>
+            <span aria-hidden="true">✕</span>
+          </button>
+        </>
+      )}
+    </Modal>
+  );
+}
+
+/** Modules of quiet around the code that the standard asks for. */
+const QUIET = 4;
+
+/** One path: a code is a picture, not a thousand squares. */
+export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
+  const { size, path } = useMemo(() => draw(text), [text]);
+  return (
+    <svg
+      className="qr"
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label={label}
+      shapeRendering="crispEdges"
+    >
+      <rect width={size} height={size} className="qr-paper" />
+      <path d={path} className="qr-ink" />
+    </svg>
+  );
+}
+
+function draw(text: string): { readonly size: number; readonly path: string } {
+  const { data, size } = encode(text, { ecc: 'M', border: QUIET });
+  const path = data.flatMap((row, y) =>
+    row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])),
+  );
+  return { size, path: path.join('') };
+}
