@@ -70,6 +70,10 @@ export interface View {
   readonly classroom: 'joined' | 'speaker' | 'class' | null;
   /** A presenter turns the pages. */
   readonly isLed: boolean;
+  /** While one presents: the theme to which one returns afterwards; else null. */
+  readonly presenting: Theme | null;
+  /** The code of this moment's link fills the screen. */
+  readonly qrOpen: boolean;
   /** By lesson: the address of the end from which Next has led into it. */
   readonly ledFrom: Readonly<Record<string, string>>;
 }
@@ -79,6 +83,7 @@ export const nothingOpen = {
   keysOpen: false,
   paletteOpen: false,
   shareOpen: false,
+  qrOpen: false,
   incoming: null,
   manifests: null,
 } as const;
@@ -135,6 +140,8 @@ export const defaultView: View = {
   role: 'own',
   classroom: null,
   isLed: false,
+  presenting: null,
+  qrOpen: false,
   ledFrom: {},
 };
 
@@ -152,6 +159,13 @@ export interface Cutting {
 const themes: readonly Theme[] = ['light', 'dark', 'projector'];
 export function nextTheme(theme: Theme): Theme {
   return themes[(themes.indexOf(theme) + 1) % themes.length] ?? 'light';
+}
+
+/** Begins to present, in the projector's look, or ends it. */
+export function togglePresenting({ presenting, theme }: View): Partial<View> {
+  return presenting === null
+    ? { presenting: theme, theme: 'projector' }
+    : { presenting: null, theme: presenting };
 }
 
 export function otherLang(lang: Lang): Lang {

@@ -46,6 +46,9 @@ interface LessonTexts {
   readonly share: string;
   readonly speaker: string;
   readonly class: string;
+  readonly qr: string;
+  readonly present: string;
+  readonly stopPresenting: string;
   readonly numbers: string;
   readonly source: string;
   readonly copy: string;
@@ -94,6 +97,9 @@ const en: LessonTexts = {
   share: 'Share',
   speaker: 'Speaker view',
   class: 'Class on phones',
+  qr: 'QR code',
+  present: 'Present',
+  stopPresenting: 'Stop presenting',
   numbers: 'Numbers',
   source: 'Source',
   copy: 'Copy',
@@ -142,6 +148,9 @@ const ko: LessonTexts = {
   share: '공유',
   speaker: '발표자 화면',
   class: '휴대폰으로 함께 보기',
+  qr: 'QR 코드',
+  present: '발표',
+  stopPresenting: '발표 끝내기',
   numbers: '숫자',
   source: '원본 문서',
   copy: '복사',

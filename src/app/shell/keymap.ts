@@ -34,6 +34,8 @@ export type Command =
   | 'console'
   | 'palette'
   | 'share'
+  | 'present'
+  | 'qr'
   | 'depth'
   | 'black'
   | 'speaker'
@@ -89,6 +91,8 @@ export type KeyText =
   | 'maximize'
   | 'palette'
   | 'share'
+  | 'present'
+  | 'qr'
   | 'depth'
   | 'escape'
   | 'help'
@@ -172,6 +176,8 @@ export const keyRows: readonly KeyRow[] = [
     presses: { '/': 'palette', 'ctrl+k': 'palette' },
   },
   { text: 'share', caps: ['L'], presses: { l: 'share' } },
+  { text: 'present', caps: ['P'], presses: { p: 'present' } },
+  { text: 'qr', caps: ['Q'], presses: { q: 'qr' } },
   { text: 'depth', caps: ['E'], presses: { e: 'depth' } },
   { text: 'black', caps: ['.'], presses: { '.': 'black' } },
   { text: 'speaker', caps: ['S'], presses: { s: 'speaker' } },
@@ -208,6 +214,8 @@ const ANYWHERE: ReadonlySet<Command> = new Set([
   'motion',
   'speaker',
   'class',
+  'present',
+  'qr',
   'escape',
 ]);
 
@@ -370,6 +378,8 @@ const groupOf: Readonly<Record<Command, KeyGroup>> = {
   motion: 'view',
   palette: 'page',
   share: 'page',
+  present: 'view',
+  qr: 'page',
   depth: 'page',
   black: 'page',
   speaker: 'page',
