@@ -40,6 +40,7 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
   frames: async () => (await import('./bench/frames')).benchFrames(),
   board: async (asked) => (await import('./bench/board')).benchBoard(asked),
   dump: async (asked) => (await import('./bench/dump')).benchDump(asked),
+  class: async (asked) => (await import('./bench/class')).benchClass(asked),
   open: async (asked) => (await import('./bench/open')).benchOpen(asked),
 };
 

@@ -3,7 +3,6 @@ import { networkInterfaces } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Aedes } from 'aedes';
 import { renderUnicodeCompact } from 'uqr';
-import { preview } from 'vite';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import { newSecret, roomOf } from '../following/following';
 import type { Io } from './io';
@@ -27,6 +26,8 @@ export async function start(args: readonly string[], io: Io): Promise<number> {
     open,
   } = values;
   const offer = { broker: BROKER_PATH, page: '', secret: newSecret() };
+  // Whoever wants the broker alone does not wait for it.
+  const { preview } = await import('vite');
   const server = await preview({
     configLoader: 'runner',
     preview: {

@@ -95,7 +95,10 @@ export function parseScenario(text: string): Parsed {
   if (broken.length > 0) return { problems: first(broken) };
   const repeated = documents.flatMap(repeatedKeys).map((offset) => {
     const { line, col } = lines.linePos(offset);
-    return problem(line, col, [], 'this key stands here twice', 'keep one of them');
+    const remedy = /^(?:apiVersion|kind|metadata):/.test(rows[line - 1] ?? '')
+      ? 'if another manifest begins here, write a line with --- before it'
+      : 'keep one of them';
+    return problem(line, col, [], 'this key stands here twice', remedy);
   });
   if (repeated.length > 0) return { problems: first(repeated) };
   let value: unknown;

@@ -50,6 +50,9 @@ test('a cluster is taken along as a slide and as tables with one value a column'
   );
   expect((await taken(page, /^Nodes.*CSV$/)).toString()).toMatch(/\r\nnode-a,[\w-]*,true,1,0,0,4,/);
   expect((await taken(page, /^What happened.*CSV$/)).toString()).toMatch(
+    /,default-scheduler,pod\/db-0,Normal,Scheduled,1,Successfully assigned/,
+  );
+  expect((await taken(page, /timeline: CSV$/)).toString()).toMatch(
     /^\uFEFFseconds,lane,object,what\r\n.*db-0/s,
   );
   await page.keyboard.press('Escape');

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { changeView } from '../../store/store';
 import { useOrrery } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
-import { QrCode } from '../sharing/ShareDialog';
+import { QrScreen } from '../sharing/QrCode';
 import { Modal } from '../shell/Modal';
 import { useClassWords } from './classTexts';
 import { brokerUrl, type Lead, pageWith, type Room } from './room';
@@ -14,43 +14,28 @@ export function ClassDialog({ room }: { readonly room: Room }) {
   const { store } = useOrrery();
   const { line, joinLink, tally } = useStore(room.state);
   const [copied, copy] = useCopy();
+  const onClose = () => changeView(store, { classroom: 'joined' });
+  if (line === null)
+    return (
+      <Modal className="class-dialog" label={words.class} onClose={onClose}>
+        {(close) => <Begin room={room} onClose={close} />}
+      </Modal>
+    );
   return (
-    <Modal
-      className={`class-dialog${line === null ? '' : ' open'}`}
-      label={words.class}
-      onClose={() => changeView(store, { classroom: 'joined' })}
-    >
-      {(close) =>
-        line === null ? (
-          <Begin room={room} onClose={close} />
-        ) : (
-          <>
-            {joinLink !== '' && <QrCode text={joinLink} label={words.scan} />}
-            <div>
-              <h2>{words.scan}</h2>
-              <p className="mono" data-join>
-                {joinLink}
-              </p>
-              {/^\w+:\/\/(?:localhost|127\.|\[::1)/.test(joinLink) && <p>{words.local}</p>}
-              <p role="status" data-line={line}>
-                {line === 'connected' ? words.following(tally.present) : words.lines[line]}
-              </p>
-              <footer>
-                <button type="button" className="btn primary" data-first-focus onClick={close}>
-                  {words.goOn}
-                </button>
-                <button type="button" className="btn" onClick={() => copy(joinLink)}>
-                  {words.copy[copied]}
-                </button>
-                <button type="button" className="btn" onClick={room.end}>
-                  {words.end}
-                </button>
-              </footer>
-            </div>
-          </>
-        )
-      }
-    </Modal>
+    <QrScreen url={joinLink} line={words.scan} onClose={onClose}>
+      <p role="status">
+        {line === 'connected' ? words.following(tally.present) : words.lines[line]}
+      </p>
+      <div className="class-join">
+        {joinLink !== '' && <code data-join>{joinLink}</code>}
+        <button type="button" className="link" onClick={() => copy(joinLink)}>
+          {words.copy[copied]}
+        </button>
+        <button type="button" className="link" onClick={room.end}>
+          {words.end}
+        </button>
+      </div>
+    </QrScreen>
   );
 }
 

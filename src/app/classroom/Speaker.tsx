@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { figureOf } from '../../components/panels';
 import { changeView } from '../../store/store';
 import { otherLang } from '../../store/view';
+import { chooseVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
 import { Controls } from '../lesson/Controls';
@@ -11,8 +12,8 @@ import { useFilms, useNextLesson } from '../lesson/LessonPage';
 import { texts as lessonTexts } from '../lesson/lessonTexts';
 import { Picture } from '../lesson/Picture';
 import { sharesOf } from '../lesson/room';
+import { Sentence } from '../lesson/Sentence';
 import { createScreening } from '../lesson/screening';
-import { Told } from '../lesson/Told';
 import { useAsked, useScreen, useWatching, WatchingContext } from '../lesson/watching';
 import { backToLesson } from '../playback/depth';
 import { browserClock } from '../playback/drawingLoop';
@@ -180,8 +181,11 @@ function Coming({ nextLesson }: { readonly nextLesson: string | null }) {
   const { store, session } = useOrrery();
   const { moves } = useWatching();
   const input = useOrreryState(({ run }) => run?.input);
-  const said = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const said = lessonTexts[lang];
   const step = useScreen((screen) => screen.step) + 1;
+  const facts =
+    useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.closing) ?? {};
   const isAsking = useAsked()?.state === 'open';
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
   const ahead = useMemo(
@@ -198,6 +202,10 @@ function Coming({ nextLesson }: { readonly nextLesson: string | null }) {
   if (input === undefined || step === 0) return null;
   const { lesson, closing, figure } = input.scenario;
   const isBeyond = step >= lesson.length + (closing === null ? 0 : 1);
+  const own = lesson[step];
+  const texts = (
+    own ? [chooseVariant(own, facts)?.text, own.ask?.question] : [closing?.takeaway]
+  ).filter((text) => text !== undefined);
   const { room } = sharesOf(STAGE, figureOf(figure ?? '')?.asks ?? 'beside');
   return (
     <section className="speaker-next">
@@ -211,9 +219,14 @@ function Coming({ nextLesson }: { readonly nextLesson: string | null }) {
               <Picture size={STAGE} room={room} still={null} />
             </div>
           </div>
-          {/* What is still to come is not read out. */}
-          <div aria-live="off">
-            <Told />
+          <div>
+            {texts.map((text) => (
+              <Sentence
+                key={text.en}
+                segments={renderNarration(text[lang], facts, lang)}
+                lang={lang}
+              />
+            ))}
           </div>
         </WatchingContext>
       )}

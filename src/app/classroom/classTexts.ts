@@ -44,9 +44,6 @@ const en = {
   begin: 'Begin the class',
   cancel: 'Cancel',
   scan: 'Scan to follow on your phone',
-  local:
-    'This address opens on this computer only. Start with npm start -- --class, or open the page by an address that phones can reach.',
-  goOn: 'Go on',
   copy: { idle: 'Copy link', copied: 'Copied', failed: 'Copy it by hand' },
   end: 'End the class',
   following: (count: number) => `${count} ${count === 1 ? 'phone follows' : 'phones follow'}`,
@@ -117,9 +114,6 @@ const ko: typeof en = {
   begin: '수업 시작',
   cancel: '취소',
   scan: '스캔해서 휴대폰으로 함께 보세요',
-  local:
-    '이 주소는 이 컴퓨터에서만 열려요. npm start -- --class로 시작하거나 휴대폰이 닿는 주소로 페이지를 여세요.',
-  goOn: '계속',
   copy: { idle: '링크 복사', copied: '복사했어요', failed: '직접 복사해 주세요' },
   end: '수업 끝내기',
   following: (count) => `${count}명이 함께 봐요`,

@@ -264,6 +264,11 @@ export function createRoom(orrery: Orrery) {
     if (!isAlone && heard !== null) void mirror.show(heard);
   }
 
+  // Whoever has a class and asks for a code wants it joined.
+  store.subscribe(({ view }) => {
+    const hasClass = role === 'own' ? thread !== null : state.getState().wall?.tally != null;
+    if (view.qrOpen && hasClass) changeView(store, { qrOpen: false, classroom: 'class' });
+  });
   state.subscribe((now, before) => now.round !== before.round && leading?.again());
 
   return {

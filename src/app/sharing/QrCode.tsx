@@ -1,5 +1,5 @@
 import './qrCode.css';
-import { type KeyboardEvent, useMemo } from 'react';
+import { type KeyboardEvent, type ReactNode, useMemo } from 'react';
 import { encode } from 'uqr';
 import { printNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
@@ -14,13 +14,15 @@ interface QrScreenProps {
   /** What the code leads to, in the viewer's language. */
   readonly line: string;
   readonly onClose: () => void;
+  /** What else stands under it. */
+  readonly children?: ReactNode;
 }
 
 /**
  * A code as large as the screen, for the last row. It says so when the link is too long to scan or opens on this
  * computer only. Escape, Q, a clicker's keys and its button close it.
  */
-export function QrScreen({ url, line, onClose }: QrScreenProps) {
+export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
     const command = lessonCommandFor(event) ?? anywhereCommandFor(event);
@@ -40,6 +42,7 @@ export function QrScreen({ url, line, onClose }: QrScreenProps) {
           <h2 id="qr-line" tabIndex={-1} data-first-focus="">
             {line}
           </h2>
+          {children}
           {isLocal(url) && <p>{words.local}</p>}
           <button type="button" className="quiet" aria-label={words.close} onClick={close}>
             <span aria-hidden="true">✕</span>

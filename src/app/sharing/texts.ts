@@ -50,6 +50,7 @@ interface ShareTexts {
       | 'pods'
       | 'nodes'
       | 'events'
+      | 'timeline'
       | 'trace'
       | 'twins'
       | 'changed',
@@ -121,7 +122,8 @@ const en: ShareTexts = {
     numbers: 'The numbers behind it',
     pods: 'Pods: where, and how they are',
     nodes: 'Nodes',
-    events: 'What happened, as on the timeline',
+    events: 'What happened: Kubernetes events',
+    timeline: 'Every mark of the timeline',
     trace: 'Trace: every message and timer, some megabytes',
     twins: 'show panels as tables, to take those',
     changed: 'The run has changed meanwhile.',
@@ -191,7 +193,8 @@ const ko: ShareTexts = {
     numbers: '그림 뒤의 숫자',
     pods: '파드: 노드와 상태',
     nodes: '노드',
-    events: '일어난 일(타임라인과 같아요)',
+    events: '일어난 일: 쿠버네티스 이벤트',
+    timeline: '타임라인의 모든 표시',
     trace: '트레이스: 모든 메시지와 타이머, 수 MB',
     twins: '패널을 표로 바꿔서 받기',
     changed: '그사이 실행이 바뀌었어요.',

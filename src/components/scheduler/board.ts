@@ -265,7 +265,7 @@ export function sheets(moment: Moment, _: object) {
       .map((event) => ({
         time: (event.eventTime ?? event.firstTimestamp ?? '').slice(0, 19).replace('T', ' '),
         from: event.source.component ?? event.reportingComponent,
-        object: `${event.involvedObject.kind.toLowerCase()}/${event.involvedObject.name}`,
+        object: `${event.involvedObject.kind?.toLowerCase()}/${event.involvedObject.name}`,
         type: event.type,
         reason: event.reason,
         count: event.series?.count ?? event.count ?? 1,

@@ -117,7 +117,7 @@ export const Matrix = memo(function Matrix({
         {
           className: 'ng-name mono',
           children: name,
-          'data-columns': columnsOf({ node: row.name, zone: row.zone }),
+          'data-columns': columnsOf(inputsOf(matrix, row)),
         },
         ...verdicts,
         {
@@ -230,6 +230,16 @@ export const Matrix = memo(function Matrix({
 
 /** What a cell shows as one picture, as the columns of a spreadsheet; `sheetRows.ts` reads it. */
 const columnsOf: (values: Readonly<Record<string, unknown>>) => string = JSON.stringify;
+
+function inputsOf({ pod, requests }: MatrixView, { name, zone, requested, allocatable }: Row) {
+  const amounts = Object.entries({ 'of the pod': requests, requested, allocatable }).flatMap(
+    ([what, { cpu = 0, memory = 0 }]) => [
+      [`cpu ${what} (cores)`, cpu / 1_000],
+      [`memory ${what} (MiB)`, memory / 2 ** 20],
+    ],
+  );
+  return { pod: pod.metadata.name, node: name, zone, ...Object.fromEntries(amounts) };
+}
 
 function resultOf({ node, refused }: MatrixView, { name, score, refusals }: Row) {
   const points = (score?.plugins ?? []).flatMap(({ plugin, weight, score }) => [
