@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { Aedes } from 'aedes';
 import { renderUnicodeCompact } from 'uqr';
 import { createWebSocketStream, WebSocketServer } from 'ws';
-import { newSecret, roomOf } from '../following/following';
+import { newSecret, roomOf } from '../following/classProtocol';
 import type { Io } from './io';
 
 const USAGE =

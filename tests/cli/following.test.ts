@@ -11,7 +11,7 @@ import {
   roomOf,
   type Showing,
   type Tally,
-} from '../../src/following/following';
+} from '../../src/following/classProtocol';
 
 const server = createServer();
 const ends: (() => Promise<unknown>)[] = [];

@@ -9,7 +9,7 @@ import { Modal } from '../shell/Modal';
 import { ClassDialog } from './ClassDialog';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
-import { brokerUrl, createRoom, pageWith, type Room } from './room';
+import { brokerUrl, createRoom, pageWith, type Room } from './audience';
 import { pollOf } from './showing';
 
 const Speaker = part(() => import('./Speaker'), { isPage: true });
@@ -120,7 +120,12 @@ function Follower({ room }: { readonly room: Room }) {
 
   if (broker === null || !hasBegun)
     return (
-      <Modal key={String(isAllowed)} className="class-dialog" label={words.join} onClose={leave}>
+      <Modal
+        key={String(isAllowed)}
+        className="class-dialog waiting"
+        label={words.join}
+        onClose={leave}
+      >
         {() => (
           <>
             <h2>{words.join}</h2>

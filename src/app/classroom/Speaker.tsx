@@ -1,5 +1,13 @@
 import './speaker.css';
-import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type MouseEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 import { figureOf } from '../../components/panels';
 import { changeView } from '../../store/store';
@@ -20,7 +28,7 @@ import { browserClock } from '../playback/drawingLoop';
 import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
-import { pageWith, type Room } from './room';
+import { pageWith, type Room } from './audience';
 import { minutesOf, Notes, useNow, Votes } from './SpeakerNotes';
 
 /** The presenter's own screen. What the class sees is the page itself once more, in a frame as large as the wall. */
@@ -29,7 +37,8 @@ export default function Speaker({ room }: { readonly room: Room }) {
   const page = useOrreryState(({ place }) => place.page);
   const frame = useRef<HTMLIFrameElement>(null);
   return (
-    <div className="speaker" data-shows={page}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only takes the focus away, so that Space never repeats a button
+    <div className="speaker" data-shows={page} onMouseDown={keepFocusAway}>
       <Head room={room} />
       <section className="speaker-wall">
         <h2>{words.sees}</h2>
@@ -39,6 +48,12 @@ export default function Speaker({ room }: { readonly room: Room }) {
       {page === 'stage' && <InExplore />}
     </div>
   );
+}
+
+function keepFocusAway(event: MouseEvent): void {
+  if (!(event.target instanceof Element) || event.target.closest('button') === null) return;
+  event.preventDefault();
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
 
 function Head({ room }: { readonly room: Room }) {

@@ -11,7 +11,7 @@ import { useFacts, useScreen } from '../lesson/watching';
 import { isKeptBy } from '../shell/keymap';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
-import type { Room } from './room';
+import type { Room } from './audience';
 import { pollOf } from './showing';
 
 /** What only the presenter sees of a step: notes, and the answers with the hands that each has got. */
@@ -131,7 +131,10 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Answer
   const lang = useOrreryState(({ view }) => view.lang);
   const { round, wall } = useStore(room.state);
   const answer = useAnswer(index);
-  const facts = { ...useFacts(index), ...answer?.facts };
+  const facts = { ...useFacts(index), ...useFacts(index + 1), ...answer?.facts };
+  // With scenes it is the next step that says why.
+  const told = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
+  const explained = ask.explain.length > 0 ? ask.explain : (told ?? []);
   const things = useCandidates(frame, question, ask.kind === 'entity');
   const [hands, setHands] = useState<Hands>(() => JSON.parse(kept(`hands ${question}`) ?? '{}'));
   const [talksSince, setTalk] = useState<number | null>(null);
@@ -201,7 +204,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Answer
       </div>
       {rows.map(({ guess, text, because }, i) => {
         const isIt = guess === right?.guess;
-        const why = (isIt ? chooseFrom(ask.explain, facts)?.text : because)?.[lang];
+        const why = (isIt ? chooseFrom(explained, facts)?.text : because)?.[lang];
         return (
           <button
             key={JSON.stringify(guess)}

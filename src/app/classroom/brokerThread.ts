@@ -8,7 +8,7 @@ import {
   roomOf,
   type Showing,
   type Tally,
-} from '../../following/following';
+} from '../../following/classProtocol';
 
 /**
  * The only code that speaks to a broker. The page's own policy lets nothing leave the origin, and this thread is not

@@ -1,8 +1,9 @@
-import type { Showing } from '../../following/following';
+import type { Showing } from '../../following/classProtocol';
 import { formatLink, type LinkView, parseLink } from '../../link/link';
 import { type Guesses, unanswered } from '../../store/guesses';
 import { isPlaying } from '../../store/playback';
-import { changeView, type State } from '../../store/store';
+import type { State } from '../../store/store';
+import type { View } from '../../store/view';
 import type { Orrery } from '../../ui/orrery';
 import { questionOf } from '../lesson/segments';
 import { watchingIn } from '../lesson/watching';
@@ -14,7 +15,23 @@ import { momentOf } from '../sharing/resolve';
 /** Windows of one presenter have more in common than a class has. */
 export interface Shown extends Showing {
   readonly guesses: Guesses;
-  readonly isBlack: boolean;
+  readonly view: Partial<View>;
+}
+
+/** What is open on the wall, though no link says it. */
+const OPEN = [
+  'isBlack',
+  'maximized',
+  'tableView',
+  'inspectorOpen',
+  'networkOpen',
+  'consoleOpen',
+  'whyOpen',
+  'compress',
+] as const;
+
+function openIn(view: View): Partial<View> {
+  return Object.fromEntries(OPEN.map((name) => [name, view[name]]));
 }
 
 /** Where no run is shown. */
@@ -66,7 +83,7 @@ function nameOf(orrery: Orrery): string | null {
   if (moment === null) return null;
   const where = [place.page, run.input.scenario.id, place.page === 'lesson' && state.selection];
   const still = film.isPlaying || film.millis;
-  return JSON.stringify([where, moment, still, unanswered(guesses), view.isBlack]);
+  return JSON.stringify([where, moment, still, unanswered(guesses), openIn(view)]);
 }
 
 async function shownIn(orrery: Orrery, cue: number, round: number): Promise<Shown> {
@@ -88,7 +105,8 @@ async function shownIn(orrery: Orrery, cue: number, round: number): Promise<Show
     passed: Object.keys(guesses).map(Number),
     poll: pollOf(state, round),
     guesses: unanswered(guesses),
-    isBlack: view.isBlack,
+    view: openIn(view),
+    ...(place.page === 'stage' && place.cameFrom !== undefined && { cameFrom: place.cameFrom }),
   };
 }
 
@@ -223,8 +241,8 @@ export function createMirror(orrery: Orrery): Mirror {
     const isSameLesson =
       'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
     if (isSameLesson) takeGuesses(shown);
-    if ('isBlack' in shown) changeView(store, { isBlack: shown.isBlack });
-    await address.open(await formatLink({ ...link, view: { ...link.view, ...view } }));
+    const hash = await formatLink({ ...link, view: { ...link.view, ...view } });
+    await address.open(hash, { cameFrom: shown.cameFrom, view: 'view' in shown ? shown.view : {} });
     if (own !== ticket) return;
     takeGuesses(shown);
     if (!shown.isPlaying || store.getState().place.page !== 'stage') return;

@@ -8,7 +8,7 @@ import { nameOfSelection } from '../../store/selection';
 import { workloadOf } from '../../store/selectors';
 import { shownPanels } from '../../store/shownPanels';
 import { type State, type Store, select } from '../../store/store';
-import { nothingOpen } from '../../store/view';
+import { nothingOpen, type View } from '../../store/view';
 import type { Library } from '../gallery/library';
 import type { Proof, Session } from '../playback/session';
 import type { LiveRun } from './liveRun';
@@ -25,7 +25,7 @@ export interface Address {
   /** Resolves when what the address bar says has been opened. */
   arrived(): Promise<void>;
   /** Opens a fragment that somebody else has chosen, in place of this entry of the history. */
-  open(hash: string): Promise<void>;
+  open(hash: string, besides: Besides): Promise<void>;
   /** The same scenario with another seed, as a new entry of the history. */
   reseed(seed: number): void;
   /** The link of what is on the stage now, with its proof. A run that plays is paused for it. */
@@ -37,6 +37,13 @@ export interface Address {
   dismissNotice(): void;
   /** Opens the address once more, after something in it could not be fetched; whether it worked. */
   followAgain(): Promise<boolean>;
+}
+
+/** What a link does not say. */
+interface Besides {
+  readonly view?: Partial<View>;
+  /** The lesson's step from which Explore was entered. */
+  readonly cameFrom?: number | undefined;
 }
 
 /** The parts of `window` that are used. */
@@ -68,7 +75,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
   /** Tells how the run on the stage goes on elsewhere. */
   let live: LiveRun | null = null;
 
-  async function follow(): Promise<void> {
+  async function follow(besides: Besides = {}): Promise<void> {
     const raw = bar.location.hash;
     const ticket = ++read;
     clearTimeout(timer);
@@ -85,20 +92,30 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       });
       return;
     }
-    await show(resolution);
+    await show(resolution, besides);
     if (ticket === read) settledName = momentName(store.getState());
   }
 
-  async function show({ place, view, opening, ...rest }: Resolution): Promise<void> {
+  async function show(
+    { place, view, opening, ...rest }: Resolution,
+    { view: open, cameFrom }: Besides,
+  ): Promise<void> {
     live?.close();
     live = rest.live ?? null;
     const { run, branches } = store.getState();
     const isSameRun =
       opening !== null && runName(opening.input, opening.forest) === runName(run?.input, branches);
     store.setState((state) => ({
-      place,
+      place: place.page === 'stage' && cameFrom !== undefined ? { ...place, cameFrom } : place,
       // Whoever follows a link has left the dialogs behind.
-      view: { ...state.view, ...view, inspectorOpen: null, networkOpen: null, ...nothingOpen },
+      view: {
+        ...state.view,
+        ...view,
+        inspectorOpen: null,
+        networkOpen: null,
+        ...nothingOpen,
+        ...open,
+      },
       ...(opening !== null &&
         !isSameRun && { playback: nextPlayback(state.playback, { type: 'LOAD' }) }),
     }));
@@ -213,9 +230,9 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       if (bar.location.hash !== written) await new Promise((resolve) => setTimeout(resolve, 0));
       await arriving;
     },
-    open(hash) {
+    open(hash, besides) {
       bar.history.replaceState(null, '', hash);
-      arriving = follow();
+      arriving = follow(besides);
       return arriving;
     },
     async reseed(seed) {

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { type AddressInfo, connect, createServer as listen, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { follow, lead, newSecret, roomOf, type Showing } from '../../following/following';
+import { follow, lead, newSecret, roomOf, type Showing } from '../../following/classProtocol';
 import { formatLink, parseLink } from '../../link/link';
 import { InProcessPlayer } from '../../player/inProcess';
 import { packActions } from '../../scenario/packing';

@@ -6,7 +6,7 @@ import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../s
 import { differ } from '../differ';
 import type { CaseFailure } from '../types';
 import { FakeCloud, type GivenCloud } from './fakeCloud';
-import { type Happening, type PodsBecome, Room, refOf } from './room';
+import { type Happening, type PodsBecome, Room, refOf } from './audience';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */
 export interface ReconcileCase {

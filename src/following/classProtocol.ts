@@ -23,6 +23,8 @@ const showingSchema = v.object({
   millis: v.nullable(count),
   /** Virtual microseconds at which Explore stops playing; null = at the end. */
   until: v.nullable(count),
+  /** The lesson's step from which Explore was entered, counted from 0. */
+  cameFrom: v.optional(count),
   /** Steps whose questions are answered or passed over. */
   passed: v.pipe(v.array(count), v.maxLength(100)),
   /** Names the vote that is open, or was last; '' = none. */

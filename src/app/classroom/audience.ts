@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { FollowState, Showing, Tally } from '../../following/following';
+import type { FollowState, Showing, Tally } from '../../following/classProtocol';
 import type { Place } from '../../store/place';
 import { changeView } from '../../store/store';
 import type { Lang, Theme } from '../../store/view';
@@ -220,7 +220,7 @@ export function createRoom(orrery: Orrery) {
     });
     order({ type: 'lead', broker: String(brokerUrl(broker)), secret });
     leading?.stop();
-    leading = tellShown(orrery, round, ({ guesses: _guesses, isBlack: _isBlack, ...showing }) =>
+    leading = tellShown(orrery, round, ({ guesses: _guesses, view: _view, ...showing }) =>
       order({ type: 'show', showing }),
     );
   }
