@@ -16,19 +16,20 @@ test('on a wall two branches stand side by side, and the screen can go black', a
   await expect(page.locator('.black')).toBeVisible();
 });
 
-test('a lesson in a low frame is a slide, and a press too many can be taken back', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 700, height: 400 });
-  await open(page, '#/s/minority-leader?step=3&lang=en');
-  await expect(page.locator('[data-option]').last()).toBeInViewport({
-    ratio: 0.99,
-    timeout: 15_000,
+test.describe('on a phone held sideways', () => {
+  test.use({ hasTouch: true });
+  test('a lesson is a slide, and a press too many can be taken back', async ({ page }) => {
+    await page.setViewportSize({ width: 700, height: 400 });
+    await open(page, '#/s/minority-leader?step=3&lang=en');
+    await expect(page.locator('[data-option]').last()).toBeInViewport({
+      ratio: 0.99,
+      timeout: 15_000,
+    });
+    await page.locator('.track button').last().click();
+    const next = String(await page.locator('.next-lesson a').textContent());
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('h1')).toContainText(next);
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.next-lesson a')).toHaveText(next);
   });
-  await page.locator('.track button').last().click();
-  const next = String(await page.locator('.next-lesson a').textContent());
-  await page.keyboard.press('PageDown');
-  await expect(page.locator('h1')).toContainText(next);
-  await page.keyboard.press('PageUp');
-  await expect(page.locator('.next-lesson a')).toHaveText(next);
 });

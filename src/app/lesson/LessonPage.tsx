@@ -109,10 +109,11 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
   const isEnd = useScreen((screen) => steps > 0 && screen.step >= steps);
   const hasBegun = useScreen((screen) => screen.step >= 0);
+  const isWall = useOrreryState(({ view }) => view.theme === 'projector');
   const shares = useMemo(() => {
     if (size === null) return null;
-    return isEnd ? besideEnd(size, asks) : { ...sharesOf(size, asks), size };
-  }, [size, asks, isEnd]);
+    return isEnd ? besideEnd(size, asks, isWall) : { ...sharesOf(size, asks, isWall), size };
+  }, [size, asks, isEnd, isWall]);
   const words = texts[lang];
 
   const run = useCallback(

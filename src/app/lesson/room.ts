@@ -16,7 +16,8 @@ const PHONE = { below: 640, margin: 16, aside: 192, edge: 28 };
 /** A row of options under a drawing. */
 const ROW = { height: 64, edge: 16 };
 
-export function sharesOf({ width, height }: Size, asks: Figure['asks']): Shares {
+/** `isWall` = in the projector's large letters, which need the room of the margins at any width. */
+export function sharesOf({ width, height }: Size, asks: Figure['asks'], isWall = false): Shares {
   if (width < PHONE.below) {
     const inside = { x: PHONE.margin, width: width - 2 * PHONE.margin };
     const top = Math.max(0, height - PHONE.aside - PHONE.edge);
@@ -25,7 +26,8 @@ export function sharesOf({ width, height }: Size, asks: Figure['asks']): Shares 
       aside: { ...inside, y: top + 8, height: height - top - 8 - PHONE.edge },
     };
   }
-  const margin = width < DESK.from ? WALL.margin : DESK.margin;
+  const isTight = isWall || width < DESK.from;
+  const margin = isTight ? WALL.margin : DESK.margin;
   const content = width - 2 * margin;
   if (asks === 'below') {
     const top = height - ROW.height - 2 * ROW.edge;
@@ -34,13 +36,13 @@ export function sharesOf({ width, height }: Size, asks: Figure['asks']): Shares 
       aside: { x: margin, y: top + ROW.edge, width: content, height: ROW.height },
     };
   }
-  const own =
-    width < DESK.from
-      ? (content - WALL.between) / 2
-      : Math.max(DESK.least, content - DESK.aside - DESK.between);
+  const own = isTight
+    ? (content - WALL.between) / 2
+    : Math.max(DESK.least, content - DESK.aside - DESK.between);
   const right = margin + content;
-  const left =
-    width < DESK.from ? right - own : Math.max(margin + own + DESK.between / 2, right - DESK.aside);
+  const left = isTight
+    ? right - own
+    : Math.max(margin + own + DESK.between / 2, right - DESK.aside);
   return {
     room: { x: margin, y: 0, width: own, height },
     aside: { x: left, y: 0, width: right - left, height },
@@ -48,8 +50,12 @@ export function sharesOf({ width, height }: Size, asks: Figure['asks']): Shares 
 }
 
 /** Behind the last step a wide drawing gives way to what is said there: it is drawn once more, in what is left. */
-export function besideEnd(stage: Size, asks: Figure['asks']): Shares & { readonly size: Size } {
-  const { room, aside } = sharesOf(stage, 'beside');
+export function besideEnd(
+  stage: Size,
+  asks: Figure['asks'],
+  isWall = false,
+): Shares & { readonly size: Size } {
+  const { room, aside } = sharesOf(stage, 'beside', isWall);
   if (asks === 'beside' || stage.width < PHONE.below) return { room, aside, size: stage };
   const width = aside.x - WALL.margin;
   return {

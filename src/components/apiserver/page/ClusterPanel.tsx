@@ -2,10 +2,11 @@ import './cluster.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import { useOrreryState } from '../../../ui/orrery';
+import { TableHead } from '../../../ui/TableHead';
 import { usePicking } from '../../../ui/usePicking';
 import type { PanelProps } from '../../panel';
 import { layoutCluster } from './clusterLayout';
-import { readCluster } from './clusterMarks';
+import { readCluster, type Thing } from './clusterMarks';
 import { texts as allTexts } from './clusterTexts';
 import { drawCluster } from './drawCluster';
 import { exploreTexts } from './objectTexts';
@@ -18,7 +19,7 @@ const TALL = 500;
 
 /** The control plane as Explore shows it: every layer, and every node. */
 export default function ClusterPanel({ instant, size, variant, side }: PanelProps) {
-  const { lang, reducedMotion } = useOrreryState(({ view }) => view);
+  const { lang, reducedMotion, tableView } = useOrreryState(({ view }) => view);
   const { selection, onSelect } = usePicking(side);
   const texts = allTexts[lang];
   const said = exploreTexts[lang];
@@ -45,14 +46,47 @@ export default function ClusterPanel({ instant, size, variant, side }: PanelProp
         <span className="label">{said.map}</span>
         <span className="look">{world.pods.length === 0 ? said.empty : ''}</span>
       </figcaption>
-      <Drawing
-        className="cluster-drawing"
-        caption={caption}
-        marks={marks}
-        draw={drawCluster}
-        scale={scale}
-        onSelect={onSelect}
-      />
+      {tableView ? (
+        <Twin things={marks.things} caption={caption} columns={said.columns} onSelect={onSelect} />
+      ) : (
+        <Drawing
+          className="cluster-drawing"
+          caption={caption}
+          marks={marks}
+          draw={drawCluster}
+          scale={scale}
+          onSelect={onSelect}
+        />
+      )}
     </figure>
+  );
+}
+
+/** The things that the map draws, one a row. */
+function Twin(props: {
+  readonly things: readonly Thing[];
+  readonly caption: string;
+  readonly columns: readonly string[];
+  readonly onSelect: (id: string) => void;
+}) {
+  return (
+    <table>
+      <caption className="unseen">{props.caption}</caption>
+      <TableHead columns={props.columns} />
+      <tbody>
+        {props.things
+          .filter(({ id }) => id !== '')
+          .map(({ id, layer, label, words }) => (
+            <tr key={`${layer} ${id}`}>
+              <th scope="row">
+                <button type="button" className="link" onClick={() => props.onSelect(id)}>
+                  {id}
+                </button>
+              </th>
+              <td>{label ?? words.map(({ text }) => text).join(' ')}</td>
+            </tr>
+          ))}
+      </tbody>
+    </table>
   );
 }

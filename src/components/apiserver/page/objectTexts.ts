@@ -82,6 +82,7 @@ export type ObjectTexts = (typeof texts)['en'];
 export const exploreTexts = {
   en: {
     map: 'Control plane',
+    columns: ['Name', 'On the map'],
     empty: 'No pods yet',
     waiting: (count: number): string =>
       count === 0 ? 'no pod waits' : `${count} ${count === 1 ? 'pod' : 'pods'} Pending`,
@@ -129,6 +130,7 @@ export const exploreTexts = {
   },
   ko: {
     map: '컨트롤 플레인',
+    columns: ['이름', '지도의 내용'],
     empty: '아직 파드가 없어요',
     waiting: (count: number) => (count === 0 ? '기다리는 파드 없음' : `Pending 파드 ${count}개`),
     wanted: (name: string, wanted: number, ready: number) =>

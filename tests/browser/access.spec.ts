@@ -1,0 +1,375 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { encode } from 'uqr';
+import { expect, expectAccessible, open, ready, snapshot, test } from './support/test';
+
+/** The contract of docs/accessibility.md, and what a hall asks of the page. */
+
+const isFull = process.env.ORRERY_FULL === '1';
+const LESSON = '#/s/minority-leader?step=3';
+const ETCD = '#/s/minority-leader?t=1s&p=raft';
+const KUBERNETES = '#/s/apply-journey?t=20s';
+const LABORATORY = '#/s/cap-side-by-side?t=3s';
+const EXPLORED = isFull ? [ETCD, KUBERNETES, LABORATORY] : [ETCD];
+const PAGES = [LESSON, ...EXPLORED, ...(isFull ? ['#/', '#/build'] : [])];
+
+/** One lesson for each figure. */
+function lessonsByFigure(): readonly string[] {
+  const pairs = readdirSync('public/scenarios').flatMap((name) => {
+    const figure = /^figure: (.+)/m.exec(readFileSync(`public/scenarios/${name}`, 'utf8'))?.[1];
+    return figure === undefined ? [] : [[figure, name.replace('.yaml', '')] as const];
+  });
+  return [...new Map(pairs).values()];
+}
+
+async function openStill(page: Page, hash: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
+  await open(page, hash);
+}
+
+async function press(page: Page, key: string): Promise<void> {
+  await page.keyboard.press(key);
+  await ready(page);
+}
+
+/** Presses Tab until the focus is there. */
+async function tabTo(page: Page, selectors: string): Promise<void> {
+  for (
+    let presses = 0;
+    (await page.locator(`:is(${selectors}):focus`).count()) === 0;
+    presses += 1
+  ) {
+    expect(presses, `Tab reaches ${selectors}`).toBeLessThan(40);
+    await page.keyboard.press('Tab');
+  }
+}
+
+/** Hears as a screen reader does: whatever is added to a live region and not hidden. */
+async function listen(page: Page): Promise<() => Promise<readonly string[]>> {
+  const ear = await page.evaluateHandle(() => {
+    const heard: string[] = [];
+    const observer = new MutationObserver((changes) => {
+      for (const { type, target, addedNodes } of changes)
+        for (const node of type === 'characterData' ? [target] : addedNodes) {
+          const element = node instanceof HTMLElement ? node : node.parentElement;
+          if (element?.closest('[aria-live], [role="status"], [role="alert"]') == null) continue;
+          // biome-ignore lint/performance/useDomNodeTextContent: what is hidden is not heard
+          const text = (node === element ? element.innerText : node.textContent) ?? '';
+          if (text.trim() !== '') heard.push(text.replace(/\s+/g, ' ').trim());
+        }
+    });
+    observer.observe(document.body, { childList: true, characterData: true, subtree: true });
+    return heard;
+  });
+  return () => ear.jsonValue();
+}
+
+for (const id of isFull ? lessonsByFigure() : ['first-election'])
+  test(`1.1.1, 2.1.1, 2.3.3, 4.1.3: ${id} to its end by keys and by ear, without motion`, async ({
+    page,
+  }) => {
+    await openStill(page, `#/s/${id}?lang=en`);
+    const spoken = page.locator('[data-spoken]');
+    await expect(spoken).toContainText('In the picture: ');
+    const heard = await listen(page);
+    const told: string[] = [];
+    let answers = 0;
+    for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
+      const sentence = page.locator(`.say p[data-step="${step + 1}"]`);
+      expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
+      await expect(page.getByRole('button', { name: 'Pause' })).toHaveCount(0);
+      // Nothing in the picture that can be pressed is without a name.
+      expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
+      if ((await page.getByRole('button', { name: 'Show me' }).count()) > 0) {
+        await expect(spoken).toContainText(/You can answer 1: .+ 2: /);
+        await tabTo(page, '[data-option]');
+        await press(page, 'Enter');
+        answers += 1;
+        await expect(page.locator('.steps .next')).toBeFocused();
+        await expect(sentence).toBeVisible();
+        await expect(spoken).toContainText(/^(Right|Wrong)\. .*your guess/);
+        const isRight = await page
+          .locator('.option.was em, .earlier-guess [data-right="true"]')
+          .count();
+        await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
+      } else await press(page, 'ArrowRight');
+      told.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
+    }
+    const all = await heard();
+    // A question begins a line of its own, which is heard as a space.
+    const tight = (text: string) => text.replaceAll(' ', '');
+    for (const one of told)
+      expect(all.filter((text) => tight(text).includes(tight(one)))).toHaveLength(1);
+    expect(answers).toBeGreaterThan(0);
+    expect(all.filter((text) => /^(Right|Wrong)\./.test(text))).toHaveLength(answers);
+    await expect(
+      page.getByRole('main').getByRole('heading', { name: 'Try it yourself' }),
+    ).toBeVisible();
+  });
+
+test('2.2.2, 4.1.3: a scene can be paused, and its sentence and its question are heard once each', async ({
+  page,
+}) => {
+  await open(page, '#/s/minority-leader?step=2&lang=en');
+  const heard = await listen(page);
+  await page.getByRole('button', { name: /^Step 3/ }).click();
+  await expect(page.locator('.say p')).toHaveAttribute('data-step', '3');
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  const question = (await page.locator('.say .asks').textContent()) ?? '';
+  expect((await heard()).join()).not.toContain(question);
+  await press(page, 'ArrowRight');
+  await expect(page.locator('[data-spoken]')).toContainText('You can answer');
+  const all = await heard();
+  expect(all.filter((text) => text.includes(question))).toEqual([question]);
+  expect(new Set(all).size).toBe(all.length);
+});
+
+for (const hash of EXPLORED)
+  test(`1.1.1, 1.3.1, 1.4.1, 2.2.2, 4.1.3: ${hash} stands still, names its marks, and has a table`, async ({
+    page,
+  }) => {
+    await open(page, `${hash}&lang=en`);
+    const figure = page.locator('#stage figure').first();
+    await expect(figure.locator('figcaption')).toBeAttached();
+    expect((await snapshot(page)).playback).toBe('paused');
+    await expect(page.locator('[aria-live="polite"]')).toHaveCount(1);
+    await expect(page.locator('[aria-live="assertive"], [role="alert"]')).toHaveCount(0);
+    const tree = await page.locator('#stage').ariaSnapshot();
+    expect(tree).toMatch(/- '?button "(etcd|node) /);
+    expect(tree).not.toMatch(/- button(:|$)/m);
+    const stops = await page
+      .locator('#stage svg')
+      .evaluateAll((all) => all.map((one) => one.querySelectorAll('[tabindex="0"]').length));
+    expect(Math.max(...stops)).toBe(1);
+    await press(page, 't');
+    await expect(page.locator('#stage').getByRole('table').first()).toBeVisible();
+  });
+
+for (const hash of PAGES) {
+  test(`2.1.2, 2.4.3, 2.4.7, 2.4.11: Tab goes once round ${hash}, and the focus is always seen`, async ({
+    page,
+  }) => {
+    await openStill(page, hash);
+    await page.locator('.skip').first().focus();
+    const faults: string[] = [];
+    for (let presses = 0; ; presses += 1) {
+      expect(presses, 'the focus is trapped').toBeLessThan(150);
+      await page.keyboard.press('Tab');
+      const fault = await page.evaluate(faultOfFocus);
+      if (fault === null) break;
+      if (fault !== '') faults.push(fault);
+    }
+    expect(faults).toEqual([]);
+  });
+
+  test(`1.4.4, 1.4.10, 1.4.12, 3.1.1, 3.1.2, 3.2.6: ${hash} spaced, at 320 px and in two languages`, async ({
+    page,
+  }) => {
+    await openStill(page, `${hash}${hash.includes('?') ? '&' : '?'}lang=en`);
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+    expect(await page.evaluate(unmarkedKorean)).toEqual([]);
+    const [before, after] = await page.evaluate(cutBySpacing);
+    expect(after.filter((words) => !before.includes(words))).toEqual([]);
+    // 200 % and 400 % of a window of 1280×1024.
+    for (const width of [640, 320]) {
+      await page.setViewportSize({ width, height: 0.8 * width });
+      await ready(page);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+      if (hash !== LESSON) continue;
+      // The slide does not take back what the zoom has enlarged.
+      expect(await page.locator('.say').evaluate((say) => say.currentCSSZoom)).toBeCloseTo(0.85);
+      await page.getByRole('button', { name: 'Show me' }).click({ trial: true });
+    }
+    await page.keyboard.press('?');
+    const help = page.getByRole('dialog', { name: 'Keyboard' });
+    expect(await help.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  });
+}
+
+/** '' = it is seen; null = it has left the page. */
+function faultOfFocus(): string | null {
+  const one = document.activeElement;
+  if (one === null || one === document.body) return null;
+  const name = one.outerHTML.slice(0, 90);
+  const { x, y, width, height } = one.getBoundingClientRect();
+  if (x > innerWidth || y > innerHeight || x + width < 0 || y + height < 0)
+    return `out of sight: ${name}`;
+  // Marks draw a ring of their own, and a field has its caret.
+  if (one instanceof SVGElement || one.matches('input, textarea, [contenteditable]')) return '';
+  const isRinged = [one, ...one.querySelectorAll('*')].some((part) =>
+    [null, '::before', '::after'].some(
+      (pseudo) => getComputedStyle(part, pseudo).outlineStyle !== 'none',
+    ),
+  );
+  if (!isRinged) return `no ring: ${name}`;
+  const [first = new DOMRect()] = one.getClientRects();
+  const top = document.elementFromPoint(
+    first.x + first.width / 2,
+    first.y + Math.min(first.height / 2, 8),
+  );
+  return one.contains(top) || top?.contains(one) ? '' : `covered: ${name}`;
+}
+
+function unmarkedKorean(): readonly string[] {
+  return [...document.querySelectorAll('body *:not(:lang(ko))')].flatMap((one) =>
+    [...one.childNodes].flatMap((node) =>
+      node instanceof Text && /[가-힣]/.test(node.data) ? node.data : [],
+    ),
+  );
+}
+
+/** Words that their box cuts off, before and under the spacing that 1.4.12 names. */
+function cutBySpacing(): readonly [string[], string[]] {
+  const cut = () =>
+    [...document.querySelectorAll('h1, h2, h3, p, button, a, summary, label')]
+      .filter((one) => one.closest('.unseen') === null)
+      .filter((one) => getComputedStyle(one).overflowX === 'hidden')
+      .filter(
+        (one) => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1,
+      )
+      .map((one) => one.textContent);
+  const before = cut();
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(
+    '* { line-height: 1.5 !important; letter-spacing: .12em !important; word-spacing: .16em !important } p { margin-bottom: 2em !important }',
+  );
+  document.adoptedStyleSheets.push(sheet);
+  const after = cut();
+  document.adoptedStyleSheets.pop();
+  return [before, after];
+}
+
+test('2.1.1, 2.4.1, 2.5.7: skip links lead on, Escape closes a word, and keys do what a drag does', async ({
+  page,
+}) => {
+  await openStill(page, `${LESSON}&lang=en`);
+  await tabTo(page, '.say .term');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.term-card:popover-open b')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.term-card:popover-open')).toHaveCount(0);
+  await open(page, `${ETCD}&lang=en`);
+  for (const id of ['narration', 'stage', 'timeline']) {
+    await page.locator(`.skip[href="#${id}"]`).press('Enter');
+    await expect(page.locator(`#${id}`)).toBeFocused();
+  }
+  const { at } = await snapshot(page);
+  await press(page, 'ArrowLeft');
+  expect((await snapshot(page)).at).toBeLessThan(at);
+  await expect(page.locator('[data-announcer]')).toContainText(/\d\ss: \S/);
+});
+
+/** Controls of a lesson that are lower or narrower than so many pixels; words in a sentence are exempt. */
+function smallerThan(page: Page, least: number): Promise<readonly string[]> {
+  return page.locator('.lesson-page :is(button, a, summary):not(.term):visible').evaluateAll(
+    (all, pixels) =>
+      all.flatMap((one) => {
+        const { width, height } = one.getBoundingClientRect();
+        return Math.min(width, height) < pixels ? `${one.textContent} ${width}×${height}` : [];
+      }),
+    least,
+  );
+}
+
+test('2.5.8: the controls of a lesson have 32 px', async ({ page }) => {
+  await openStill(page, `${LESSON}&lang=en`);
+  await expect(page.locator('[data-option]').first()).toBeVisible();
+  expect(await smallerThan(page, 31.5)).toEqual([]);
+});
+
+test.describe('in the hall', () => {
+  test('P presents, Q shows the code of the moment, and Escape leaves all as it was', async ({
+    page,
+  }) => {
+    await openStill(page, `${LESSON}&lang=en`);
+    const root = page.locator('html');
+    const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null);
+    await page.keyboard.press('p');
+    await expect(root).toHaveAttribute('data-theme', 'projector');
+    await expect.poll(isFullScreen).toBe(true);
+    await page.keyboard.press('q');
+    const code = page.getByRole('dialog').getByRole('img');
+    const url = /http.+/.exec((await code.getAttribute('aria-label')) ?? '')?.[0] ?? '';
+    expect(url).toMatch(/#\/s\/minority-leader\?step=3$/);
+    const dark = encode(url, { ecc: 'M' }).data.flat().filter(Boolean);
+    expect((await code.locator('path').getAttribute('d'))?.match(/M/g)).toHaveLength(dark.length);
+    expect((await code.boundingBox())?.height).toBeGreaterThan(700);
+    await expectAccessible(page);
+    await page.keyboard.press('PageDown');
+    await expect(code).toHaveCount(0);
+    await expect(page.locator('.say p')).toHaveAttribute('data-step', '3');
+    await expect(page.locator('.steps')).toHaveCSS('opacity', '0');
+    await expect(page.locator('#stage')).toHaveCSS('cursor', 'none');
+    await page.mouse.move(200, 200);
+    await expect(page.locator('.steps')).toHaveCSS('opacity', '1');
+    await press(page, 'e');
+    await page.keyboard.press('b');
+    await expect(page.locator('.black')).toBeVisible();
+    await page.keyboard.press('b');
+    await expect(page.locator('.black')).toHaveCount(0);
+    expect(
+      await page.evaluate(() => localStorage.getItem('orrery.preferences') ?? ''),
+    ).not.toContain('projector');
+    // The first may have a selection to let go of.
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await expect(root).toHaveAttribute('data-theme', 'light');
+    await expect.poll(isFullScreen).toBe(false);
+  });
+
+  test('a large wall shows what a small one does, and the pointer hits the same instant', async ({
+    page,
+  }) => {
+    const seen: number[][] = [];
+    for (const zoom of [1, 1.5]) {
+      await page.setViewportSize({ width: 1366 * zoom, height: 768 * zoom });
+      await open(page, `${ETCD}&theme=projector&lang=en`);
+      const plot = await page.locator('[data-panel="timeline"] svg').first().boundingBox();
+      const words = await page.locator('.caption-text p').first().boundingBox();
+      if (plot === null || words === null) throw new Error('the wall is not drawn');
+      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768 * zoom);
+      await page.mouse.move(plot.x + 10 * zoom, plot.y + plot.height * 0.8);
+      await page.mouse.down();
+      await page.mouse.move(plot.x + plot.width * 0.2, plot.y + plot.height * 0.8, { steps: 2 });
+      await page.mouse.up();
+      await ready(page);
+      seen.push([words.height / zoom, (await snapshot(page)).at]);
+    }
+    const [small = [], large = []] = seen;
+    for (const i of [0, 1]) expect(Number(large[i]) / Number(small[i])).toBeCloseTo(1, 1);
+  });
+
+  for (const hash of EXPLORED)
+    test(`at 1024×768 ${hash} keeps its stage through questions and branches, and shows two of them`, async ({
+      page,
+    }) => {
+      await page.setViewportSize({ width: 1024, height: 768 });
+      await openStill(page, `${hash.replace(/t=\w+/, 't=1s')}&theme=projector&lang=en`);
+      const height = () => page.locator('#stage').evaluate((stage) => stage.clientHeight);
+      const before = await height();
+      for (let presses = 0; (await page.locator('.caption.asking').count()) === 0; presses += 1) {
+        expect(presses).toBeLessThan(8);
+        await press(page, 'PageDown');
+      }
+      expect(await height()).toBe(before);
+      await press(page, '1');
+      expect(await height()).toBe(before);
+      await page.keyboard.press('/');
+      await page
+        .getByRole('combobox')
+        .last()
+        .fill(hash === LABORATORY ? 'cut' : 'stop e1');
+      await press(page, 'Enter');
+      await expect(page.locator('.branch-bar')).toBeVisible();
+      expect(await height()).toBe(before);
+      await press(page, 'd');
+      await expect(page.locator('.split')).toHaveAttribute('data-split', 'both');
+      for (const side of ['own', 'other'])
+        await expect(page.locator(`[data-panel][data-side="${side}"] svg`).first()).toBeInViewport({
+          ratio: 0.95,
+        });
+      expect(await height()).toBe(before);
+    });
+});
