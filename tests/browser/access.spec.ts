@@ -78,7 +78,7 @@ for (const id of isFull ? lessonsByFigure() : ['first-election'])
     for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
       const sentence = page.locator(`.say p[data-step="${step + 1}"]`);
       expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
-      await expect(page.getByRole('button', { name: 'Pause' })).toHaveCount(0);
+      await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
       // Nothing in the picture that can be pressed is without a name.
       expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
       if ((await page.getByRole('button', { name: 'Show me' }).count()) > 0) {
@@ -356,12 +356,14 @@ test.describe('in the hall', () => {
       expect(await height()).toBe(before);
       await press(page, '1');
       expect(await height()).toBe(before);
-      await page.keyboard.press('/');
-      await page
-        .getByRole('combobox')
-        .last()
-        .fill(hash === LABORATORY ? 'cut' : 'stop e1');
-      await press(page, 'Enter');
+      if (hash === LABORATORY) {
+        await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
+        await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
+      } else {
+        await page.keyboard.press('/');
+        await page.getByRole('combobox').last().fill('stop e1');
+        await press(page, 'Enter');
+      }
       await expect(page.locator('.branch-bar')).toBeVisible();
       expect(await height()).toBe(before);
       await press(page, 'd');

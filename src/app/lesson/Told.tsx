@@ -86,6 +86,9 @@ export function Told() {
   );
 }
 
+/** Pixels; of a longer sentence the letters give way, not the stage. */
+const TWO_LINES = 96;
+
 /** A line ends where a clause does, unless that takes more lines. */
 function useWholeClauses(box: RefObject<HTMLDivElement | null>, key: string): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the sentence.
@@ -95,7 +98,8 @@ function useWholeClauses(box: RefObject<HTMLDivElement | null>, key: string): vo
       if (current === null) return;
       const heightOf = () =>
         [...current.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
-      current.classList.remove('whole');
+      current.classList.remove('whole', 'wordy');
+      current.classList.toggle('wordy', (current.firstElementChild?.clientHeight ?? 0) > TWO_LINES);
       const least = heightOf();
       current.classList.add('whole');
       if (heightOf() > least) current.classList.remove('whole');

@@ -11,7 +11,8 @@ export interface Shares {
 
 /** The lesson's own margins, as the drawings have them. */
 const DESK = { from: 1_280, margin: 120, aside: 384, between: 112, least: 704 };
-const WALL = { margin: 24, between: 64 };
+/** In more room than `most` a figure says more than a wall's letters have height for. */
+const WALL = { margin: 24, between: 64, most: 592 };
 const PHONE = { below: 640, margin: 16, aside: 192, edge: 28 };
 /** A row of options under a drawing. */
 const ROW = { height: 64, edge: 16 };
@@ -37,7 +38,7 @@ export function sharesOf({ width, height }: Size, asks: Figure['asks'], isWall =
     };
   }
   const own = isTight
-    ? (content - WALL.between) / 2
+    ? Math.min(WALL.most, (content - WALL.between) / 2)
     : Math.max(DESK.least, content - DESK.aside - DESK.between);
   const right = margin + content;
   const left = isTight
