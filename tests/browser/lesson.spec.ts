@@ -184,7 +184,7 @@ test('a member is guessed by a click, and judged by the run', async ({ page }) =
   await expect(sentence(page)).toHaveAttribute('data-step', '3');
   await expect(page.locator('.earlier-guess')).toHaveText(/✗ e4.*e2 had the shortest arc/);
   await page.keyboard.press('PageUp');
-  await expect(page.locator('.option')).toHaveText(/e4\s*your guess/);
+  await expect(page.locator('.option')).toHaveText(/e4, your guess/);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.option.was')).toHaveCount(0);
   await page.keyboard.press('PageUp');
