@@ -190,7 +190,7 @@ test('a member is guessed by a click, and judged by the run', async ({ page }) =
   await page.keyboard.press('PageUp');
   await page.keyboard.press('2');
   await page.keyboard.press('PageUp');
-  await expect(page.locator('.option')).toHaveText(/e2\s*your guess/);
+  await expect(page.locator('.option')).toHaveText(/e2, your guess/);
 });
 
 test('what cannot be the answer is no guess, and tells nothing while the question is open', async ({
