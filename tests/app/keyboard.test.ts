@@ -18,7 +18,7 @@ describe('the keyboard', () => {
     expect(commandFor(press(' '))).toBe('playPause');
     expect(commandFor(press('K', { shiftKey: true }))).toBe('playPause');
     expect(commandFor(press('?', { shiftKey: true }))).toBe('help');
-    expect(commandFor(press('q'))).toBeNull();
+    expect(commandFor(press('j'))).toBeNull();
   });
 
   it('tells an event, a raw event and a lesson step apart', () => {

@@ -204,6 +204,7 @@ describe('the palette of the gallery', () => {
       'view/lang/ko',
       'view/both',
       'command/motion',
+      'command/present',
       'command/help',
       ...TERMS.map(({ name }) => `word/${name.en}`),
       'pending',
