@@ -9,7 +9,8 @@ import type { Pod } from '../kube/types';
 import { BOUNDS, boundsUpTo } from '../player/bounds';
 import { gapsOf } from '../player/gaps';
 import type { History } from '../player/history';
-import { allAnswers, resolveMoment, resolveStep, strayOptions } from '../player/lesson';
+import { allAnswers, resolveMoment, resolveStep } from '../player/lesson';
+import { lessonDoubts } from '../player/lessonDoubts';
 import type { BranchOf } from '../player/runs';
 import { Runs } from '../player/runs';
 import type { QuestionAnswer } from '../player/types';
@@ -79,7 +80,8 @@ export async function simulate(
   ];
   // Whoever wants every object to be there expects it: a lesson may well be about one that is refused.
   for (const refused of history.refused) io.err(`${say({ ...refused, atKey: false })}\n`);
-  for (const stray of strayOptions(history, branchOf)) io.err(`${say(stray)}\n`);
+  for (const doubt of lessonDoubts(history, branchOf))
+    if (!doubt.isMeant) io.err(`${say(doubt)}\n`);
   const traceHash =
     options.hash || options.json || options.trace !== null ? traceOf(history, options.trace) : null;
   const protocols = protocolsOf(history, options.histories);

@@ -76,6 +76,8 @@ export interface Figure<Name extends string = string, Layer extends string = str
   readonly name: Name;
   /** What steps can show of it. */
   readonly layers: readonly Layer[];
+  /** What is drawn before a step says `show`; absent = the first layer. */
+  readonly usual?: readonly NoInfer<Layer>[];
   /** Where the options of a question stand: right of the drawing, or in a row under it. A phone has them under it. */
   readonly asks: 'beside' | 'below';
   /** Its things move from each moment of a scene to the next, and are given the time for that. */

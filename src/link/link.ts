@@ -12,7 +12,7 @@ export type Route =
   /** The tool that says why a pod is Pending; what it reads is no part of a link. */
   | { readonly kind: 'pending' }
   /** The builder; `text` = a draft that travels in the link, comments and all. */
-  | { readonly kind: 'build'; readonly text?: string }
+  | { readonly kind: 'build'; readonly text?: string; readonly isNewLesson?: true }
   | { readonly kind: 'scenario'; readonly id: string }
   /** A scenario document that travels in the link itself. */
   | { readonly kind: 'custom'; readonly document: unknown }
@@ -101,7 +101,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
 }
 
 /** What `encodeURIComponent` leaves and a reader takes for the end of a sentence or bracket around the link. */
-const SENTENCE = /[!'()*]|\.$/g;
+const SENTENCE = /[!'()*]|[.~]$/g;
 
 function escaped(mark: string): string {
   return `%${mark.charCodeAt(0).toString(16).toUpperCase()}`;
@@ -118,6 +118,7 @@ async function pathOf(route: Route): Promise<string> {
     case 'pending':
       return '/why-pending';
     case 'build':
+      if (route.isNewLesson) return '/write-a-lesson';
       return route.text === undefined ? '/build' : `/build/${await encodePayload(route.text)}`;
     case 'scenario':
       return `/s/${encodeURIComponent(route.id)}`;
@@ -160,6 +161,7 @@ async function routeOf(path: string, problems: LinkProblem[]): Promise<Route> {
   if (path === '' || path === '/') return { kind: 'gallery' };
   if (/^\/why-pending\/?$/i.test(path)) return { kind: 'pending' };
   if (/^\/build\/?$/i.test(path)) return { kind: 'build' };
+  if (/^\/write-a-lesson\/?$/i.test(path)) return { kind: 'build', isNewLesson: true };
   const scenario = /^\/s\/([^/]+)\/?$/i.exec(path);
   if (scenario !== null) return { kind: 'scenario', id: decodeText(scenario[1] ?? '') };
   const live = /^\/live\/([\w-]{1,100})$/.exec(path);

@@ -5,7 +5,7 @@
 
 /** A link's fragment without `#`, from a fragment, an address, or a text that somebody copied around it. */
 export function repairLink(text: string): string {
-  const plain = withoutTail(unwrapped(withoutEntities(text.replace(INVISIBLE, ''))));
+  const plain = withoutTail(withoutMarkup(unwrapped(withoutEntities(unescaped(text)))));
   const fragment = fragmentOf(plain);
   // A second question mark comes from whoever appends something of their own.
   const cut = fragment.indexOf('?') + 1;
@@ -24,11 +24,28 @@ export function holdsLink(text: string): boolean {
 const INVISIBLE =
   /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]|%(?:c2%ad|e2%80%(?:8[b-f]|a[a-e])|e2%81%a[0-4]|ef%bb%bf)/gi;
 /** What a sentence or a bracket around a link leaves behind it; `…` stands where a program cut it off. */
-const TAIL = /(?:[\s.,;:!'"”’»>\]}、。…]|%(?:20|22|3e|e2%80%(?:9[9d]|a6)|c2%bb))+$/i;
+const TAIL =
+  /(?:[\s.,;:!'"”’»>\]}、。…*~`）」』]|(?<=\w)\/|%(?:3cbr\/?%3e|20|22|3e|60|e2%80%(?:9[9d]|a6)|c2%bb|ef%bc%89|e3%80%8[12df]))+$/i;
 const PARTICLE = /(?:[가-힣]|%e[a-d]%[89ab][\da-f]%[89ab][\da-f])+$/i;
 const TRACKING = /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
 /** Where a link of ours begins in its fragment, or in the path of an address that lost its `#`. */
-const START = /\/[sx]\//i;
+const START = /\/[sx]\/|(?<=#|%23)\/(?:build|why-pending|write-a-lesson)\b/i;
+/** Outlook, Google and their like put the whole address into a parameter of their own. */
+const FORWARDED = /https?:\/\/[^\s#]*?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
+
+/** Out of a forwarder's address and a string of JSON, and without what nobody sees. */
+function unescaped(text: string): string {
+  const inner = decoded(FORWARDED.exec(text)?.[1] ?? '');
+  const own = START.test(inner) && !/#\/./.test(text) ? inner : text;
+  return own.replace(INVISIBLE, '').replaceAll('\\u0026', '&').replaceAll('\\/', '/');
+}
+
+/** Up to where HTML, a forum's `[/url]` or the label of Slack's `<address|label>` begins. */
+function withoutMarkup(text: string): string {
+  const start = text.search(START);
+  const end = start < 0 ? -1 : text.slice(start).search(/[|<\]]|">|\[\/url/i);
+  return end < 0 ? text : text.slice(0, start + end);
+}
 
 /** `&amp;` of an editor for HTML, also when it went through two of them. */
 function withoutEntities(text: string): string {

@@ -1,6 +1,5 @@
 import { memberId } from '../components/etcd/members';
 import { compileCondition, saidIn } from '../scenario/conditions';
-import type { Finding } from '../scenario/findings';
 import { compare, lookUp, outcomeOf, readerOf } from '../scenario/outcome';
 import type {
   FactSpec,
@@ -226,7 +225,7 @@ interface Told {
 type Revealed = NonNullable<ReturnType<typeof resolveMoment>>;
 
 /** Where the class is shown the answer: at the question's own reveal, else where the next step stops, else at the end. */
-function revealOf(history: History, [step, ...later]: readonly LessonStep[]): Revealed {
+export function revealOf(history: History, [step, ...later]: readonly LessonStep[]): Revealed {
   for (const ref of [step?.ask?.reveal ?? null, ...later.map(({ stop }) => stop)]) {
     const moment = ref === null ? null : resolveMoment(history, ref);
     if (moment !== null) return moment;
@@ -301,7 +300,7 @@ export function numberOf(value: FactValue | null, unit: 'ms' | 's' | ''): number
   return Math.round((value.micros / divisor) * 1_000) / 1_000;
 }
 
-function holds(history: History, branchOf: BranchOf, test: RunTest, told: Told): boolean {
+export function holds(history: History, branchOf: BranchOf, test: RunTest, told: Told): boolean {
   if ('all' in test) return test.all.every((one) => holds(history, branchOf, one, told));
   if ('moment' in test) return resolveMoment(history, { moment: test.moment, plus: 0 }) !== null;
   if ('before' in test) {
@@ -314,7 +313,7 @@ function holds(history: History, branchOf: BranchOf, test: RunTest, told: Told):
   return compare(testedValue(history, branchOf, test, told.reveal), test);
 }
 
-type PathTest = Extract<RunTest, { readonly path: string }>;
+export type PathTest = Extract<RunTest, { readonly path: string }>;
 
 /** Undefined when its moment never came or its path leads nowhere. */
 function testedValue(
@@ -329,29 +328,8 @@ function testedValue(
   return lookUp(outcomeOf(run.worldAt(moment.step), run.watched, moment.at), test.path);
 }
 
-/** Options that cannot be right because there is nothing at their path: a typo would crown another one. */
-export function strayOptions(history: History, branchOf: BranchOf): Finding[] {
-  const { lesson } = history.input.scenario;
-  const pathsOf = (test: RunTest): PathTest[] =>
-    'all' in test ? test.all.flatMap(pathsOf) : 'path' in test ? [test] : [];
-  return lesson.flatMap(({ ask }, i) => {
-    if (ask?.kind !== 'choice') return [];
-    const reveal = revealOf(history, lesson.slice(i));
-    return ask.options.flatMap(({ if: test }, j) =>
-      (test === null ? [] : pathsOf(test))
-        .filter((one) => testedValue(history, branchOf, one, reveal) === undefined)
-        .map(({ path }) => ({
-          path: ['lesson', i, 'ask', 'options', j, 'if'],
-          message: `there is no ${path} when option ${j + 1} is judged, so it cannot be right`,
-          remedy: 'compare it with the outcome that --json prints',
-          atKey: false,
-        })),
-    );
-  });
-}
-
 /** Another branch is looked at when the answer is shown here, whatever has happened there by then. */
-function momentOf(
+export function momentOf(
   run: History,
   at: MomentRef | 'end' | 'reveal',
   reveal: Revealed | null,

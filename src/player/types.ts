@@ -9,6 +9,7 @@ import type { Explanation } from '../components/explanation';
 import type { Explained, Questions, ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import type { Note } from '../kernel/types';
+import type { Finding } from '../scenario/findings';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { Excess, Setting } from './bounds';
 import type { Change } from './patch';
@@ -182,6 +183,9 @@ export type QuestionAnswer = { readonly facts: Readonly<Record<string, FactValue
     }
 );
 
+/** `isMeant` = the format allows it, and it may be on purpose: only its author is told. */
+export type LessonDoubt = Finding & { readonly isMeant?: true };
+
 /** "Pause when …": what playing may stop at. */
 export type BreakSpec =
   | { readonly kind: 'leader' }
@@ -287,6 +291,8 @@ export interface Queries extends OfComponents {
   breaks: { ask: { readonly specs: readonly BreakSpec[] }; answer: readonly BreakHit[] };
   /** What the run answers to the question of a lesson's step (counted from 0). */
   answer: { ask: { readonly step: number }; answer: QuestionAnswer | null };
+  /** What is amiss with the lesson's questions and clauses; to be asked of a complete run. */
+  doubts: { ask: Record<never, never>; answer: readonly LessonDoubt[] };
   /** What a step of the lesson (counted from 0) shows; null = it is told without a scene, or its moments never came. */
   scene: { ask: { readonly step: number }; answer: Scene | null };
   /** What a figure draws at the cursor besides the objects of the frame, by keys. */

@@ -8,7 +8,12 @@ import type { Scenario } from './types';
  * Only what is sure: a condition or a role (`leader`) may mean anybody, and from then on nothing is.
  */
 export function doubtsOf(scenario: Scenario): Finding[] {
-  return [...pastSteps(scenario), ...idleActions(scenario), ...emptyZones(scenario)];
+  return [
+    ...pastSteps(scenario),
+    ...idleQuestions(scenario),
+    ...idleActions(scenario),
+    ...emptyZones(scenario),
+  ];
 }
 
 function emptyZones({ timeline, cluster }: Scenario): Finding[] {
@@ -26,10 +31,12 @@ function emptyZones({ timeline, cluster }: Scenario): Finding[] {
 
 /** Steps are told in the order of the document. */
 function pastSteps({ lesson }: Scenario): Finding[] {
-  return lesson.flatMap(({ stop }, i) => {
+  return lesson.flatMap(({ stop, scene }, i) => {
     const before = lesson[i - 1]?.stop;
     if (before === undefined || !('at' in before) || !('at' in stop) || stop.at > before.at)
       return [];
+    // A scene is reached by its number, so two may show the same instant.
+    if (scene !== null && stop.at === before.at) return [];
     return [
       finding(
         ['lesson', i, 'stop'],
@@ -37,6 +44,26 @@ function pastSteps({ lesson }: Scenario): Finding[] {
         'sort the steps by their times',
       ),
     ];
+  });
+}
+
+/** On a figure a question is asked by options or a click, and answered by the step behind it. */
+function idleQuestions({ lesson, figure }: Scenario): Finding[] {
+  return lesson.flatMap(({ ask }, i) => {
+    if (ask === null || figure === null) return [];
+    if (ask.kind === 'number' || ask.kind === 'order')
+      return finding(
+        ['lesson', i, 'ask', 'kind'],
+        `a question of the kind ${ask.kind} is not asked on a figure`,
+        'write options to choose from, or remove figure',
+      );
+    return i < lesson.length - 1
+      ? []
+      : finding(
+          ['lesson', i, 'ask'],
+          'no step shows the answer to this question',
+          'add a step behind this one, with a later stop',
+        );
   });
 }
 

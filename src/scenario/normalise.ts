@@ -31,7 +31,7 @@ export function normalise(raw: RawDocument): Scenario {
     moments: raw.moments as Scenario['moments'],
     poster: raw.poster,
     expect: raw.expect as Scenario['expect'],
-    lesson: raw.lesson.map((step, i) => stepOf(step, i, raw.lesson)),
+    lesson: raw.lesson.map((step, i) => stepOf(step, i, raw)),
     figure: raw.figure,
     ...(figureOf(raw.figure ?? '')?.glides && { glides: true }),
     titles: Object.fromEntries(
@@ -55,10 +55,16 @@ export function normalise(raw: RawDocument): Scenario {
 
 type RawStep = RawDocument['lesson'][number];
 
-/** What is drawn stays until a step says otherwise; beside the panels the clauses are one sentence. */
-function stepOf(raw: RawStep, index: number, all: readonly RawStep[]): LessonStep {
-  const { clauses, show, fly, from, through, wait, lasts, answers, say, ask, ...rest } = raw;
-  const shown = show ?? all.slice(0, index).findLast((step) => step.show !== null)?.show ?? [];
+/**
+ * What is drawn stays until a step says otherwise. Beside the panels the clauses are one sentence, and on a figure a
+ * sentence is one clause.
+ */
+function stepOf(raw: RawStep, index: number, { lesson, figure }: RawDocument): LessonStep {
+  const { clauses: own, show, fly, from, through, wait, lasts, answers, say, ask, ...rest } = raw;
+  const drawn = figureOf(figure ?? '');
+  const clauses = drawn !== null && say !== null ? [{ say, when: null }] : own;
+  const kept = lesson.slice(0, index).findLast((step) => step.show !== null)?.show;
+  const shown = show ?? kept ?? drawn?.usual ?? drawn?.layers.slice(0, 1) ?? [];
   const scene = { clauses, show: shown, fly, from, through, wait, lasts, isAnswer: answers };
   return {
     ...rest,

@@ -111,13 +111,16 @@ const condition = v.pipe(
 /** A moment: a condition, and how long after it. */
 const moment = v.strictObject({ when: condition, plus: v.optional(offset, '0s') });
 
-/** A time such as `2s`, or `{moment: cut, plus: 200ms}`. */
+/** A time such as `2s`, a moment's name, or `{moment: cut, plus: 200ms}`. */
 const momentRef = v.pipe(
   v.union(
-    [duration, v.strictObject({ moment: name, plus: v.optional(offset, '0s') })],
+    [duration, name, v.strictObject({ moment: name, plus: v.optional(offset, '0s') })],
     'write a time such as 2s, or {moment: NAME, plus: 200ms}',
   ),
-  v.transform((value) => (typeof value === 'number' ? { at: value } : value)),
+  v.transform((value) => {
+    if (typeof value === 'string') return { moment: value, plus: 0 };
+    return typeof value === 'number' ? { at: value } : value;
+  }),
 );
 
 const branch = v.optional(v.pipe(v.string(), v.regex(/^[A-D]$/, 'write a branch: A, B, C or D')));
@@ -202,7 +205,7 @@ const question = v.variant(
   'kind',
   [
     v.strictObject({
-      kind: v.literal('choice'),
+      kind: v.optional(v.literal('choice'), 'choice'),
       ...asked,
       options: options(
         v.union(
@@ -353,9 +356,9 @@ const entries = VERBS.map(({ verb, fields }) =>
 
 const closing = v.strictObject({
   takeaway: bilingual,
-  note: noteCode,
-  card: bilingual,
-  challenge: bilingual,
+  note: v.optional(noteCode, ''),
+  card: v.optional(bilingual),
+  challenge: v.optional(bilingual),
   because: v.optional(v.nullable(bilingual), null),
   deeds: v.optional(
     v.pipe(

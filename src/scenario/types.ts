@@ -142,9 +142,9 @@ export interface Closing {
   /** Code of the study note. */
   readonly note: string;
   /** What the lesson adds to the note. */
-  readonly card: Bilingual;
+  readonly card?: Bilingual;
   /** A challenge that opens Explore; may name facts. */
-  readonly challenge: Bilingual;
+  readonly challenge?: Bilingual;
   /** The rule behind the challenge, said once one of its `deeds` is done; what came of it the run shows. */
   readonly because: Bilingual | null;
   /** Buttons beside it, for what would take a manifest to do. `at`: the run goes there first; null = it is done now. */

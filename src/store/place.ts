@@ -17,6 +17,12 @@ export const BUILDER = {
   title: { en: 'Build a cluster', ko: '클러스터 만들기' },
 } as const;
 
+/** The builder with a lesson that already plays. */
+export const NEW_LESSON = {
+  link: '#/write-a-lesson',
+  title: { en: 'Write a lesson', ko: '레슨 만들기' },
+} as const;
+
 export type Place =
   /** The link has not been read yet. */
   | { readonly page: 'opening' }

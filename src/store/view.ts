@@ -32,7 +32,7 @@ export interface View {
   readonly incoming: Incoming | null;
   /** The dialog for manifests is open, and what for. */
   readonly manifests: ManifestsWish | null;
-  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario to the builder. */
+  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario to the builder (no text = a new lesson). */
   readonly handed: Incoming | null;
   /** The file or text that the run on the stage was read from; '' = it came in another way. */
   readonly source: string;

@@ -65,6 +65,8 @@ interface Props {
   readonly hover?: (text: string, at: number) => Hovered | null;
   /** Shows the difference to this text between the lines. */
   readonly original?: string | undefined;
+  /** Somebody has moved the cursor or typed; `at` is an offset in `text`. */
+  readonly onCursor?: (text: string, at: number) => void;
   /** Ctrl+Enter. */
   readonly onSubmit?: () => void;
   /** Whoever comes back with the same object and the same text finds cursor and undo as they were. */
@@ -234,9 +236,11 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
         return true;
       },
     }),
-    EditorView.updateListener.of(({ docChanged, transactions, state }) => {
-      if (docChanged && !transactions.some((one) => one.annotation(fromOutside)))
-        latest.current.onChange(state.doc.toString());
+    EditorView.updateListener.of(({ docChanged, selectionSet, transactions, state }) => {
+      if (transactions.some((one) => one.annotation(fromOutside))) return;
+      if (docChanged) latest.current.onChange(state.doc.toString());
+      if (docChanged || selectionSet)
+        latest.current.onCursor?.(state.doc.toString(), state.selection.main.head);
     }),
   ];
 }

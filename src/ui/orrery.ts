@@ -1,4 +1,4 @@
-import { createContext, useContext, useRef } from 'react';
+import { createContext, type RefObject, useContext, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Library } from '../app/gallery/library';
 import type { Session } from '../app/playback/session';
@@ -13,6 +13,8 @@ export interface Orrery {
   readonly session: Session;
   readonly library: Library;
   readonly address: Address;
+  /** It is shown inside another page, in this element: only keys that are pressed there are its own. */
+  readonly box?: RefObject<HTMLElement | null>;
 }
 
 export const OrreryContext = createContext<Orrery | null>(null);

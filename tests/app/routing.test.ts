@@ -51,6 +51,21 @@ describe('a link', () => {
     });
   });
 
+  it.each([
+    ['step=99', [{ part: 'step', asked: '99' }], { place: { step: shipped[0]?.lesson.length } }],
+    ['t=99999s', [{ part: 't' }], { opening: { moment: { at: 12_000_000 } } }],
+    ['f=etcd/e99', [{ part: 'f', asked: 'e99' }], { opening: { selection: null } }],
+    [
+      'b=D&d=C',
+      [{ part: 'b', instead: 'A' }, { part: 'd' }],
+      { opening: { forest: { current: 'A' }, beside: null } },
+    ],
+  ])('with an old %s opens the nearest that there is, and says so', async (asks, clamps, shown) => {
+    const opened = await open(`#/s/minority-leader?${asks}`);
+    expect(opened.place).toMatchObject({ notice: { kind: 'adjusted', clamps } });
+    expect(opened).toMatchObject(shown);
+  });
+
   it('prefers the event to the time, and the time to the step', () => {
     const [scenario = { lesson: [] }] = shipped;
     expect(momentOf({ k: 7, t: 5, step: 2 }, scenario)).toEqual({ step: 7 });

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, open, ready, test } from './support/test';
+import { expect, expectAccessible, open, ready, test } from './support/test';
 
 async function taken(page: Page, name: string | RegExp): Promise<Buffer> {
   const [download] = await Promise.all([
@@ -136,4 +136,50 @@ test('manifests go into a draft, and so does what was done in its run', async ({
   await page.getByRole('button', { name: 'Write it into the draft' }).click();
   await expect(page.locator('.cm-content')).toContainText('kubectl delete secret a');
   await expect(page.locator('.bd-problems')).toHaveText('No problems.');
+});
+
+test('a lesson is written beside itself: it follows cursor and text, and is given as a lesson', async ({
+  page,
+}) => {
+  await page.goto('#/write-a-lesson?lang=en');
+  const [said, told] = [page.locator('.bd-lesson .say'), page.locator('.bd-problems')];
+  const line = (text: string) => page.locator('.cm-line', { hasText: text });
+  async function rewrite(text: string, next: string): Promise<void> {
+    await line(text).click();
+    await page.keyboard.press('End');
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.insertText(next);
+  }
+  await expect(said).toHaveText('Three members have elected a leader.');
+  await expect(told).toContainText('The run’s answer: They elect a new leader');
+
+  // Keys are the lesson's only inside it, and never the page's.
+  await page.getByRole('button', { name: 'Undo' }).focus();
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await page.locator('.bd-lesson .say').click({ position: { x: 2, y: 2 } });
+  await page.keyboard.press('PageDown');
+  await expect(said).toContainText('The leader stops.');
+
+  await rewrite('say: They miss it', 'say: Two are enough.');
+  await expect(said).toHaveText('Two are enough.');
+  await rewrite('say: Two are enough', 'say: Two: enough');
+  await expect(told).toContainText('1 problem');
+  await expect(said).toHaveText('Two are enough.');
+  await rewrite('say: Two: enough', 'say: Two go on.');
+  await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
+  await expect(told).toContainText('Line 19no option is right in this run: etcd.leaderCount is 1');
+  await expect(page.locator('.cm-lint-marker-warning')).toHaveCount(1);
+  await expect(page.locator('.bd-lesson .option')).toHaveCount(2);
+  await expectAccessible(page);
+
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
+  await expect(page.locator('[data-notice="doubts"]')).toContainText('no option is right');
+  await page.getByRole('button', { name: 'Edit' }).first().click();
+  await expect(page.getByLabel('Draft', { exact: true })).toHaveValue('my-lesson');
+
+  await page.getByRole('button', { name: 'Guide' }).click();
+  await page.getByRole('button', { name: 'Open as a draft' }).nth(1).click();
+  await expect(said).toHaveText('Five members, one leader.');
 });

@@ -135,6 +135,8 @@ test('links that lost their "#" on the way open all the same', async ({ page }) 
     await ready(page);
     expect((await snapshot(page)).at).toBe(2_000_000);
   }
+  await page.goto('/%23/why-pending');
+  await expect(page).toHaveTitle(/Pending/);
 });
 
 test("a stranger's file: a faulty one is told where, a good one opens, and Back returns", async ({
@@ -163,6 +165,10 @@ test("a stranger's file: a faulty one is told where, a good one opens, and Back 
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page).toHaveTitle(/Raft: the basics/);
   await expect(page.locator('[data-notice="doubts"]')).toContainText('8:13 lesson[1].stop');
+  await page.getByRole('button', { name: 'Edit' }).click();
+  await expect(page.locator('.bd-problems li')).toHaveText([/^Line 8step 2 stops no later/]);
+  await page.goBack();
+  await expect(page).toHaveTitle(/Raft: the basics/);
   await page.goBack();
   await expect(page).toHaveTitle(/A leader is elected/);
 });

@@ -29,6 +29,15 @@ async function run(command: Command, args: readonly string[], input = '') {
 const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
 
 describe('npm run sim', () => {
+  test('says the right option by its text, and --link gives an address of the same run', async () => {
+    const file = 'tests/situations/page/wrong-answer-marked-right.yaml';
+    const direct = await run(sim, [file, '--seed', '7', '--hash']);
+    expect(direct.stdout).toContain('? step 2: Nobody can commit it');
+    const { status, stdout } = await run(sim, [file, '--seed', '7', '--link']);
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/^http:\S+#\/x\/\S+\n$/)]);
+    expect((await run(sim, [stdout.trim(), '--hash'])).stdout).toBe(direct.stdout);
+  });
+
   test('runs a shipped scenario, as JSON, with its trace', async () => {
     const trace = join(folder, 'trace.jsonl');
     const { status, stdout } = await run(sim, [

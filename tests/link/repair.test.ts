@@ -51,12 +51,34 @@ describe('what happens to a link on its way is taken back:', () => {
     ['an encoded fragment', address.replace(WHOLE, `#${encodeURIComponent(WHOLE.slice(1))}`)],
     ['trackers', `${address.replace('?', '?fbclid=Iw4&')}&utm_source=chat&utm_medium=x`],
     ['a tracker with a question mark of its own', `${address}?fbclid=IwAR0`],
+    ['a link of Slack', `<${address}|the lesson>`],
+    ['bold in a chat', `**${address}**`],
+    ['code in a chat', `\`${address}\``],
+    ['an encoded backtick', `${address}%60`],
+    ['Korean brackets', `「${address}」`],
+    ['a full-width bracket', `${address}${encodeURIComponent('）')}`],
+    ['a slash behind it', `${address}/`],
+    ['a whole anchor', `<a href="${address.replaceAll('&', '&amp;')}">the lesson</a>`],
+    ['a line break of HTML', `${address}%3Cbr%3E`],
+    ['a forum', `[url]${address}[/url]`],
+    ['a forum with a label', `[url=${address}]the lesson[/url]`],
+    ['a string of JSON', address.replaceAll('&', '\\u0026').replaceAll('/', '\\/')],
+    ['a forwarder', `https://safe.example/?url=${encodeURIComponent(address)}&data=05%7C01`],
     ['a text fragment', `${address}:~:text=leader`],
   ])('%s', async (_what, text) => {
     const { link, problems } = await parseLink(text);
     expect(problems).toEqual([]);
     expect(await formatLink(link)).toBe(WHOLE);
     expect(holdsLink(text)).toBe(true);
+  });
+
+  test('the links of the builder and of the tools as well', async () => {
+    const draft = await formatLink({ route: { kind: 'build', text: 'a: 1' }, view: {} });
+    for (const fragment of [draft, '#/build', '#/write-a-lesson', '#/why-pending?lang=ko']) {
+      const whole = `https://orrery.example/build/${fragment}`;
+      for (const text of [whole.replace('#', '%23'), `See ${whole}, then go on.`, `<${whole}|it>`])
+        expect(await formatLink((await parseLink(text)).link), text).toBe(fragment);
+    }
   });
 
   test('an end that was cut off', async () => {
@@ -68,7 +90,21 @@ describe('what happens to a link on its way is taken back:', () => {
 });
 
 test('a name that ends like a sentence survives', async () => {
-  for (const name of ['Why?', 'Stop!', 'cut (again)', 'etc.', '"so"', 'a & b', '리더가 죽음']) {
+  for (const name of [
+    'Why?',
+    'Stop!',
+    'cut (again)',
+    'etc.',
+    '"so"',
+    'a & b',
+    '리더가 죽음',
+    'a*',
+    'a~',
+    'a/',
+    '`x`',
+    '「x」',
+    'a|b<br>',
+  ]) {
     const link = {
       route: { kind: 'scenario', id: 'x' },
       view: { bookmarks: [1], bookmarkNames: [name] },

@@ -118,7 +118,7 @@ test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
       const { history, branchOf } = told(scenario, seed);
       const facts = resolveFacts(history, branchOf, closing.facts);
       for (const text of [closing.takeaway, closing.card, closing.challenge])
-        expect(faultsOf(text, facts)).toEqual([]);
+        expect(text && faultsOf(text, facts)).toEqual([]);
     }
   },
 );

@@ -1,10 +1,10 @@
 import '../gallery/home.css';
 import './builder.css';
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { formatLink } from '../../link/link';
+import { formatLink, type LinkView } from '../../link/link';
 import type { Problem } from '../../scenario/types';
-import { parseScenario } from '../../scenario/yaml';
-import { BUILDER } from '../../store/place';
+import { parseScenario, placeFindings } from '../../scenario/yaml';
+import { BUILDER, NEW_LESSON } from '../../store/place';
 import { changeView } from '../../store/store';
 import CodeEditor, { type CodeHandle } from '../../ui/CodeEditor';
 import { Menu } from '../../ui/Menu';
@@ -17,12 +17,14 @@ import { isManifests } from '../manifests/documents';
 import { fileWith } from '../sharing/runAsFile';
 import { reachOf } from '../sharing/sharedLink';
 import { Notice } from '../shell/Notice';
+import { Beside, LessonBox } from './Beside';
 import { useBuilderWords } from './builderTexts';
 import { ClusterForm } from './ClusterForm';
 import { ClusterSketch } from './ClusterSketch';
 import {
   addManifests,
   adopt,
+  adoptText,
   begin,
   type Draft,
   followRun,
@@ -36,14 +38,19 @@ import {
   resume,
   useDrafts,
 } from './drafts';
-import { type Change, rewritten, valueAt, writtenIn } from './draftText';
+import { type Change, rewritten, stepAt, writtenIn } from './draftText';
+import { usePreview } from './preview';
 
-/** A scenario of one's own: a form beside its text, both of the same draft. */
+/** By its line, so that it is known also while the text is broken. */
+const LESSON = /^(?:\s*"lesson"|lesson)\s*:/m;
+
+/** A scenario of one's own: its text, and beside it its running lesson or its cluster's form. */
 export default function BuilderPage() {
   const words = useBuilderWords();
   const lang = useOrreryState(({ view }) => view.lang);
   const isReady = useArrivals();
   const open = useDrafts((shelf) => shelf.open);
+  const hasLesson = LESSON.test(open.text);
   return (
     <div className="page home bd">
       <header className="home-bar">
@@ -51,11 +58,11 @@ export default function BuilderPage() {
           <span aria-hidden="true">◂&nbsp;</span>
           {words.home}
         </a>
-        <h1>{BUILDER.title[lang]}</h1>
+        <h1>{(hasLesson ? NEW_LESSON : BUILDER).title[lang]}</h1>
         <BarEnd />
       </header>
       <Notice />
-      {isReady && <Desk draft={open} />}
+      {isReady && <Desk draft={open} hasLesson={hasLesson} />}
     </div>
   );
 }
@@ -63,7 +70,7 @@ export default function BuilderPage() {
 /** Opens the last draft, or what a fork or a link has brought. */
 function useArrivals(): boolean {
   const { store } = useOrrery();
-  const { blank } = useBuilderWords();
+  const { blank, template } = useBuilderWords();
   const handed = useOrreryState(({ view }) => view.handed);
   const [isReady, setReady] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another language opens no other draft
@@ -77,11 +84,10 @@ function useArrivals(): boolean {
     if (handed === null) return;
     changeView(store, { handed: null });
     if (handed.files !== undefined) return void addManifests(handed.files);
-    const name = valueAt(writtenIn(handed.text), ['metadata', 'name']);
-    adopt({ name: typeof name === 'string' && name !== '' ? name : 'draft', text: handed.text });
+    adoptText(handed.text || template);
     // Else a reload would bring the link's text again, in place of what has become of it.
     if (window.location.hash !== BUILDER.link) window.location.replace(BUILDER.link);
-  }, [handed, store]);
+  }, [handed, store, template]);
   return isReady;
 }
 
@@ -89,7 +95,7 @@ function useArrivals(): boolean {
 const memories = new Map<string, object>();
 const NO_PROBLEMS: readonly Problem[] = [];
 
-function Desk({ draft }: { readonly draft: Draft }) {
+function Desk({ draft, hasLesson }: { readonly draft: Draft; readonly hasLesson: boolean }) {
   const { store, session, address } = useOrrery();
   const words = useBuilderWords();
   const { name, text } = draft;
@@ -101,12 +107,26 @@ function Desk({ draft }: { readonly draft: Draft }) {
   const judged = useDeferredValue(draft);
   const parsed = useMemo(() => parseScenario(judged.text), [judged.text]);
   const problems = 'problems' in parsed ? parsed.problems : NO_PROBLEMS;
+  const good = useLastGood(judged.name, 'scenario' in parsed ? parsed : null);
+  const scenario = good?.scenario ?? null;
+  const { preview, doubts, answers, isTrying } = usePreview(turn, good, (view) => void run(view));
+  const isGood = problems.length === 0;
   const marks = useMemo(
-    () => problems.map((one) => ({ ...one, message: `${one.message}; ${one.remedy}` })),
-    [problems],
+    () =>
+      (isGood ? placeFindings(judged.text, doubts) : problems)
+        .map((one) => ({ ...one, message: `${one.message}; ${one.remedy}`, isWarning: isGood }))
+        .sort((a, b) => a.line - b.line),
+    [isGood, judged.text, doubts, problems],
+  );
+  const notes = useMemo(
+    () =>
+      placeFindings(judged.text, isGood ? answers : []).map((one) => ({
+        ...one,
+        message: words.answer(one.message),
+      })),
+    [isGood, judged.text, answers, words],
   );
   const lastWritten = useLastGood(name, written);
-  const scenario = useLastGood(judged.name, 'scenario' in parsed ? parsed.scenario : null);
   const memory = memories.get(name) ?? {};
   memories.set(name, memory);
 
@@ -117,7 +137,7 @@ function Desk({ draft }: { readonly draft: Draft }) {
   }
 
   /** A new entry of the history, so that Back returns here. */
-  async function run(): Promise<void> {
+  async function run(view: LinkView = {}): Promise<void> {
     const { text: source } = useDrafts.getState().open;
     const now = parseScenario(source);
     if ('problems' in now)
@@ -125,33 +145,40 @@ function Desk({ draft }: { readonly draft: Draft }) {
     keep({ name, text: source });
     changeView(store, { source, built: source });
     followRun(store, source);
-    const view = now.scenario.lesson.length > 0 ? { free: true as const } : {};
     window.location.hash = await formatLink({
       route: { kind: 'custom', document: now.document },
       view,
     });
     // At its first instant a cluster has nothing to show.
     await address.arrived();
-    if (!store.getState().view.reducedMotion) session.play();
+    if (now.scenario.lesson.length === 0 && !store.getState().view.reducedMotion) session.play();
   }
 
   return (
     <main id="stage" tabIndex={-1}>
       <DraftBar draft={draft} onRun={() => void run()} />
       <DoneInRun draft={draft} />
-      <div className="bd-sides">
-        <div className="bd-left">
-          <div className="bd-scroll">
-            <ClusterForm
-              key={turn}
-              written={lastWritten ?? {}}
-              isLocked={written === null}
-              problems={written === null ? NO_PROBLEMS : problems}
-              onChange={change}
-            />
-          </div>
-          <ClusterSketch scenario={scenario} isOld={problems.length > 0} />
-        </div>
+      <div className={hasLesson ? 'bd-sides with-lesson' : 'bd-sides'}>
+        <Beside
+          turn={turn}
+          hasLesson={hasLesson}
+          lesson={<LessonBox preview={preview} scenario={scenario} />}
+          isOld={problems.length > 0 && scenario !== null}
+          cluster={
+            <div className="bd-left">
+              <div className="bd-scroll">
+                <ClusterForm
+                  key={turn}
+                  written={lastWritten ?? {}}
+                  isLocked={written === null}
+                  problems={written === null ? NO_PROBLEMS : problems}
+                  onChange={change}
+                />
+              </div>
+              <ClusterSketch scenario={scenario} isOld={problems.length > 0} />
+            </div>
+          }
+        />
         <section className="bd-right" aria-label={words.text}>
           <header>
             <h2>{words.text}</h2>
@@ -170,15 +197,19 @@ function Desk({ draft }: { readonly draft: Draft }) {
             problems={marks}
             memory={memory}
             onChange={(typed) => keep({ name, text: typed })}
+            onCursor={(typed, at) => preview?.goTo(stepAt(typed, at))}
             onSubmit={() => void run()}
           />
           <div className="bd-problems">
             <p role="status">
-              {problems.length === 0 ? words.fine : <b>{words.problems(problems.length)}</b>}{' '}
-              {written === null && words.broken} {refused === draft && <b>{words.inTheWay}</b>}
+              {!isGood && <b>{words.problems(problems.length)}</b>}
+              {isGood && marks.length > 0 && <strong>{words.doubts(marks.length)}</strong>}
+              {isGood && marks.length === 0 && (isTrying ? words.trying : words.fine)}{' '}
+              {written === null && !hasLesson && words.broken}{' '}
+              {refused === draft && <b>{words.inTheWay}</b>}
             </p>
             <ul>
-              {marks.map(({ line, column, message }) => (
+              {[...marks, ...notes].map(({ line, column, message }, i) => (
                 <li key={`${line} ${column} ${message}`}>
                   <button
                     type="button"
@@ -187,7 +218,11 @@ function Desk({ draft }: { readonly draft: Draft }) {
                   >
                     {words.line(line)}
                   </button>
-                  <span lang="en">{message}</span>
+                  {i < marks.length ? (
+                    <span lang="en">{message}</span>
+                  ) : (
+                    <span className="look">{message}</span>
+                  )}
                 </li>
               ))}
             </ul>
@@ -422,6 +457,7 @@ function DraftMenu({
         )}
         <div className="menu-list">
           {item(words.newDraft, () => begin(words.blank))}
+          {item(words.newLesson, () => keepBeside({ name: 'my-lesson', text: words.template }))}
           <StartFrom onChosen={() => setOpen(false)} />
           {item(words.duplicate, () => keepBeside(draft))}
           {item(words.openFile, () => chooser.current?.click())}

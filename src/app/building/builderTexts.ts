@@ -1,4 +1,5 @@
 import { useOrreryState } from '../../ui/orrery';
+import { LESSON_TEMPLATE } from './lessonTemplate';
 
 const head = (title: string, comment: string) => `apiVersion: orrery/v1
 kind: Scenario
@@ -20,11 +21,13 @@ cluster:
 
 const en = {
   blank: head('My cluster', 'What happens to it, and when:'),
+  template: LESSON_TEMPLATE.en,
   home: 'Home',
   draft: 'Draft',
   drafts: 'Drafts',
   draftsAre: 'Your drafts in this browser',
-  newDraft: 'New draft',
+  newDraft: 'New cluster',
+  newLesson: 'New lesson',
   duplicate: 'Duplicate',
   startFrom: 'From a scenario…',
   addManifests: 'Add manifests',
@@ -60,6 +63,16 @@ const en = {
   line: (line: number) => `Line ${line}`,
   broken: 'The text cannot be read just now. The form keeps what it said last.',
   inTheWay: 'The form cannot write here without changing something else. Change it in the text.',
+  doubts: (count: number) =>
+    count === 1 ? 'It runs, with 1 doubt' : `It runs, with ${count} doubts`,
+  trying: 'Playing it through…',
+  answer: (text: string) => `The run’s answer: ${text}`,
+  panes: 'Beside the text',
+  pane: { lesson: 'Lesson', cluster: 'Cluster', guide: 'Guide' },
+  noFigure:
+    'This lesson has no figure, so it is told beside the panels of Explore: Run shows it. With a line such as “figure: ring” it plays here, on one picture.',
+  tryExample: 'Open as a draft',
+  example: 'Example',
   inText: 'see the text',
   form: 'The cluster',
   theRun: 'The run',
@@ -103,11 +116,13 @@ const en = {
 
 const ko: typeof en = {
   blank: head('내 클러스터', '언제 무슨 일이 일어나는지 적어요.'),
+  template: LESSON_TEMPLATE.ko,
   home: '홈',
   draft: '초안',
   drafts: '초안 목록',
   draftsAre: '이 브라우저에 있는 초안',
-  newDraft: '새 초안',
+  newDraft: '새 클러스터',
+  newLesson: '새 레슨',
   duplicate: '복제',
   startFrom: '시나리오에서 시작…',
   addManifests: '매니페스트 추가',
@@ -143,6 +158,15 @@ const ko: typeof en = {
   line: (line) => `${line}행`,
   broken: '지금은 텍스트를 읽을 수 없어요. 양식에는 마지막으로 읽은 내용이 남아 있어요.',
   inTheWay: '양식에서 고치면 다른 곳까지 바뀌는 값이에요. 텍스트에서 고쳐 주세요.',
+  doubts: (count) => `실행은 되지만 확인할 곳이 ${count}개 있어요`,
+  trying: '끝까지 실행해 보고 있어요…',
+  answer: (text) => `실행이 낸 정답: ${text}`,
+  panes: '텍스트 옆에 보기',
+  pane: { lesson: '레슨', cluster: '클러스터', guide: '안내' },
+  noFigure:
+    '이 레슨에는 그림이 없어서 탐색 화면의 패널 옆에서 진행돼요. 실행을 누르면 볼 수 있어요. “figure: ring” 같은 줄을 넣으면 여기서 그림 하나로 재생돼요.',
+  tryExample: '초안으로 열기',
+  example: '예제',
   inText: '텍스트 참고',
   form: '클러스터',
   theRun: '실행',

@@ -1,4 +1,13 @@
-import { type Document, isCollection, isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
+import {
+  type Document,
+  isCollection,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+} from 'yaml';
 
 /** A draft is its text. The form reads values out of it and writes single ones back; the rest is left alone. */
 
@@ -23,6 +32,25 @@ export function writtenIn(text: string): object | null {
     // Aliases without an anchor, or too many.
     return null;
   }
+}
+
+/** The step in whose lines an offset lies, counted from 0; the one behind the last is `closing`. null = in none. */
+export function stepAt(text: string, offset: number): number | null {
+  const { pieces, at } = piecesOf(text);
+  const own = pieces[at] ?? '';
+  const inside = offset - pieces.slice(0, at).join('').length;
+  const { contents, errors } = parseDocument(own, { logLevel: 'error' });
+  if (errors.length > 0 || !isMap(contents) || inside < 0 || inside > own.length) return null;
+  // A step begins at its dash, and so with its line; of several in one line, each at its brace.
+  const beginsBefore = (node: unknown) => {
+    const start = isNode(node) ? (node.range?.[0] ?? 0) : 0;
+    return own.slice(0, start).replace(/(?<=\n)[ -]*$/, '').length <= inside;
+  };
+  const field = String(contents.items.findLast(({ key }) => beginsBefore(key))?.key);
+  const steps: unknown = contents.get('lesson');
+  if (!isSeq(steps)) return null;
+  if (field === 'closing') return steps.items.length;
+  return field === 'lesson' ? Math.max(0, steps.items.findLastIndex(beginsBefore)) : null;
 }
 
 export function valueAt(written: unknown, where: Where): unknown {

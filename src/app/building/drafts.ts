@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { RunInput } from '../../scenario/types';
 import type { Store } from '../../store/store';
 import { isManifests, textsOf } from '../manifests/documents';
+import { valueAt, writtenIn } from './draftText';
 
 /**
  * The viewer's drafts. Each has a key of its own in the browser's storage, so that two tabs never write over each
@@ -93,6 +94,12 @@ export function adopt({ name, text }: Draft): void {
   const same = [...getState().all].find(([, one]) => one === text);
   if (same === undefined) keepBeside({ name, text });
   else openDraft(same[0]);
+}
+
+/** Under the name that the document gives itself. */
+export function adoptText(text: string): void {
+  const name = valueAt(writtenIn(text), ['metadata', 'name']);
+  adopt({ name: typeof name === 'string' && name !== '' ? name : 'draft', text });
 }
 
 export function keepBeside({ name, text }: Draft): void {

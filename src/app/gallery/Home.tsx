@@ -1,6 +1,6 @@
 import './home.css';
 import { useEffect, useState } from 'react';
-import { BUILDER, PENDING } from '../../store/place';
+import { BUILDER, NEW_LESSON, PENDING } from '../../store/place';
 import { changeView } from '../../store/store';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -127,12 +127,11 @@ function Jumps({
   return (
     <footer className="home-jumps">
       <span>{say('jump.label')}</span>
-      <a className="btn" href={PENDING.link}>
-        {PENDING.title[lang]}
-      </a>
-      <a className="btn" href={BUILDER.link}>
-        {BUILDER.title[lang]}
-      </a>
+      {[PENDING, BUILDER, NEW_LESSON].map(({ link, title }) => (
+        <a key={link} className="btn" href={link}>
+          {title[lang]}
+        </a>
+      ))}
       <Menu
         label={say('jump.examples')}
         title={say('jump.examplesAre')}

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { useOrreryState } from '../../ui/orrery';
+import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { nextLesson } from '../gallery/lessonPath';
 import { texts } from './lessonTexts';
 import { segmentAt, segmentsOf } from './segments';
@@ -81,9 +81,11 @@ function Buttons() {
     useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
     useScreen((screen) => screen.step);
   const step = useScreen((screen) => screen.step);
+  const isBoxed = useOrrery().box !== undefined;
   const hasNoNext = useOrreryState(
     ({ run }) =>
-      run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1,
+      (isBoxed && isLast) ||
+      (run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1),
   );
   const asked = useAsked();
   const isGuessed = useOrreryState(
@@ -95,7 +97,7 @@ function Buttons() {
     ({ run }) => nextLesson(run?.input.scenario.id ?? '', []) === null,
   );
   const beyond = isFinal ? words.lessons : words.nextLesson;
-  const onward = isLast ? beyond : isAsking ? words.showMe : words.next;
+  const onward = isLast && !isBoxed ? beyond : isAsking ? words.showMe : words.next;
   return (
     <div className="steps">
       <button type="button" className="btn back" disabled={isFirst} onClick={moves.back}>

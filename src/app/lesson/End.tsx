@@ -52,25 +52,33 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
   const words = texts[lang];
   return (
     <div ref={box} className="end" lang={lang} style={{ left: aside.x, width: aside.width }}>
-      <section>
-        {claim !== null && (
-          <blockquote>
-            <h2>{claim.wrong ? words.wrongNote : words.note}</h2>
-            <p>
-              <Struck text={words.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
-            </p>
-          </blockquote>
-        )}
-        <h2 className="holds">{isCorrected ? words.inFact : words.adds}</h2>
-        <p>
-          <Words segments={renderNarration(card[lang], facts, lang)} lang={lang} />
-        </p>
-      </section>
+      {(claim !== null || card !== undefined) && (
+        <section>
+          {claim !== null && (
+            <blockquote>
+              <h2>{claim.wrong ? words.wrongNote : words.note}</h2>
+              <p>
+                <Struck text={words.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
+              </p>
+            </blockquote>
+          )}
+          {card !== undefined && (
+            <>
+              <h2 className="holds">{isCorrected ? words.inFact : words.adds}</h2>
+              <p>
+                <Words segments={renderNarration(card[lang], facts, lang)} lang={lang} />
+              </p>
+            </>
+          )}
+        </section>
+      )}
       <section>
         <h2>{words.tryIt}</h2>
-        <p>
-          <Words segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
-        </p>
+        {challenge !== undefined && (
+          <p>
+            <Words segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
+          </p>
+        )}
         <button type="button" className="btn" onClick={() => moves.explore()}>
           {words.exploreHere} <kbd>E</kbd>
         </button>

@@ -4,6 +4,7 @@ import { otherLang, type Theme } from '../../store/view';
 import { part } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { EditButton } from '../sharing/EditButton';
 import { texts } from './lessonTexts';
 import { useWatching } from './watching';
 
@@ -14,30 +15,39 @@ export function LessonBar() {
   const lang = useOrreryState(({ view }) => view.lang);
   const title = useOrreryState(({ run }) => run?.input.scenario.title);
   const words = texts[lang];
+  // Whoever has the document's text can change it; a class that came by a link cannot.
+  const isAuthor = useOrreryState(
+    ({ place, view }) => 'route' in place && place.route.kind === 'custom' && view.source !== '',
+  );
   return (
-    <header className="lesson-bar">
-      <a href="#/" aria-label={words.lessons}>
-        <span aria-hidden="true">◂</span> <span className="long">{words.lessons}</span>
-      </a>
-      <h1>{title?.[lang]}</h1>
-      <button
-        type="button"
-        className="quiet long"
-        lang={otherLang(lang)}
-        onClick={() => changeView(store, { lang: otherLang(lang) })}
-      >
-        {words.otherLang}
-      </button>
-      <More />
-      <button type="button" className="btn" onClick={() => moves.explore()}>
-        {words.explore} <kbd className="long">E</kbd>
-      </button>
-    </header>
+    <>
+      <header className="lesson-bar">
+        <a href="#/" aria-label={words.lessons}>
+          <span aria-hidden="true">◂</span> <span className="long">{words.lessons}</span>
+        </a>
+        <h1>{title?.[lang]}</h1>
+        <button
+          type="button"
+          className="quiet long"
+          lang={otherLang(lang)}
+          onClick={() => changeView(store, { lang: otherLang(lang) })}
+        >
+          {words.otherLang}
+        </button>
+        <EditButton className="quiet long" />
+        <More />
+        <button type="button" className="btn" onClick={() => moves.explore()}>
+          {words.explore} <kbd className="long">E</kbd>
+        </button>
+      </header>
+      {isAuthor && <Doubts />}
+    </>
   );
 }
 
 // Fetched when it is opened for the first time.
 const Source = part(() => import('./Source'));
+const Doubts = part(() => import('../shell/Doubts'));
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
 
@@ -116,6 +126,7 @@ function More() {
         <button type="button" className="quiet" onClick={() => setSource(true)}>
           {words.source}
         </button>
+        <EditButton className="quiet" />
       </Menu>
     </>
   );

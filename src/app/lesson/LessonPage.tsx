@@ -41,6 +41,7 @@ export function LessonPage() {
   const next = useNextLesson();
   const onEnd = useRef(() => {});
   onEnd.current = async () => {
+    if (orrery.box) return;
     const here = await formatLink(await linkOf(store.getState()));
     if (next !== null)
       changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: here } });
@@ -63,12 +64,12 @@ export function LessonPage() {
 
 /** Shows the step that the address names, and plays nothing while nobody looks. */
 function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
-  const { store } = useOrrery();
+  const { store, box } = useOrrery();
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : 0));
   const isReturn = useOrreryState(
     ({ place }) => place.page === 'lesson' && place.isReturn === true,
   );
-  useEffect(() => (isRunning ? keepGuesses(store) : undefined), [store, isRunning]);
+  useEffect(() => (isRunning && !box ? keepGuesses(store) : undefined), [store, isRunning, box]);
   useEffect(() => {
     if (!isRunning) return;
     moves.arrive(step);
@@ -85,7 +86,7 @@ function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
 }
 
 function Frame({ next }: { readonly next: CatalogueEntry | null }) {
-  const { store } = useOrrery();
+  const { store, box } = useOrrery();
   const { screening, moves } = useWatching();
   const lang = useOrreryState(({ view }) => view.lang);
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
@@ -142,14 +143,15 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
     // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
-    <div className="lesson-page" style={slide} onClick={letGo}>
-      <LessonBar />
+    <div className="lesson-page" style={box ? undefined : slide} onClick={letGo}>
+      {!box && <LessonBar />}
       <Notice />
       <Told />
       <main
         ref={stage}
         className="lesson-stage"
-        id="stage"
+        id={box ? undefined : 'stage'}
+        role={box && 'group'}
         tabIndex={-1}
         aria-label={words.picture}
       >

@@ -157,6 +157,18 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
         <button type="submit" className="btn primary" disabled={text.trim() === ''}>
           {words.open}
         </button>
+        {problems.length > 0 && isDocument(text) && (
+          <button
+            type="button"
+            className="btn"
+            onClick={() => {
+              changeView(store, { incoming: null, handed: { name, text } });
+              window.location.hash = BUILDER.link;
+            }}
+          >
+            {words.mend}
+          </button>
+        )}
         <label className="btn file-button">
           {words.choose}
           <input
@@ -182,6 +194,7 @@ interface OpeningTexts {
   readonly choose: string;
   readonly text: string;
   readonly open: string;
+  readonly mend: string;
   readonly close: string;
   /** `name` = the file's; '' = it was pasted. */
   readonly wrong: (name: string) => string;
@@ -195,6 +208,7 @@ const en: OpeningTexts = {
   choose: 'Choose a file…',
   text: 'Document or link',
   open: 'Open',
+  mend: 'Mend it in the editor',
   close: 'Close',
   wrong: (name) =>
     `${name === '' ? 'This' : name} cannot be opened yet. What you had open is still there.`,
@@ -208,6 +222,7 @@ const ko: OpeningTexts = {
   choose: '파일 고르기…',
   text: '문서 또는 링크',
   open: '열기',
+  mend: '편집기에서 고치기',
   close: '닫기',
   wrong: (name) =>
     `${name === '' ? '이 내용은' : `${name} 파일은`} 아직 열 수 없어요. 보고 있던 것은 그대로 있어요.`,

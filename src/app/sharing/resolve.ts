@@ -43,7 +43,8 @@ export async function resolve(
     case 'pending':
       return { place: { page: 'pending', notice }, view: asked(view), opening: null };
     case 'build': {
-      const handed = route.text !== undefined && { handed: { name: '', text: route.text } };
+      const text = route.isNewLesson ? '' : route.text;
+      const handed = text !== undefined && { handed: { name: '', text } };
       return {
         place: { page: 'build', notice },
         view: { ...asked(view), ...handed },

@@ -1,12 +1,10 @@
 import './notices.css';
 import { useEffect, useState } from 'react';
-import { unmodelledIn } from '../../components/unmodelled';
-import { gapsOf } from '../../player/gaps';
-import { doubtsOf } from '../../scenario/doubts';
 import type { Finding } from '../../scenario/findings';
 import { pathText } from '../../scenario/read';
 import { later } from '../../ui/later';
-import { useOrreryState } from '../../ui/orrery';
+import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { doubtsOfRun } from './runDoubts';
 
 /** What somebody's own document says and its run does not do: told to whoever can change it. */
 
@@ -28,6 +26,7 @@ export const texts = {
 const reader = later(() => import('../../scenario/yaml'));
 
 export default function Doubts() {
+  const { session } = useOrrery();
   const run = useOrreryState((state) => state.run);
   const isUntouched = useOrreryState(({ branches }) => branches.current === 'A');
   const source = useOrreryState(({ view }) => view.source);
@@ -40,16 +39,10 @@ export default function Doubts() {
 
   useEffect(() => {
     if (run === null || !isUntouched) return;
-    const found = [
-      ...doubtsOf(run.input.scenario),
-      ...gapsOf(run.input.scenario, run.lesson.steps),
-      ...[...(run.refused ?? []), ...unmodelledIn(run.input.scenario, lang)].map((one) => ({
-        ...one,
-        atKey: false,
-      })),
-    ];
     let isCurrent = true;
-    void placed(found, source).then((lines) => {
+    void doubtsOfRun(run, session.query, lang).then(async (all) => {
+      const found = all.filter(({ isMeant }) => !isMeant);
+      const lines = await placed(found, source);
       if (!isCurrent) return;
       setSaid(lines);
       setQuiet(found.every((one) => 'isAssumed' in one));
@@ -57,7 +50,7 @@ export default function Doubts() {
     return () => {
       isCurrent = false;
     };
-  }, [run, isUntouched, source, lang]);
+  }, [run, session, isUntouched, source, lang]);
 
   if (said.length === 0 || !isUntouched || hidden === scenario) return null;
   const dismiss = (

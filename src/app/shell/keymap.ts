@@ -1,4 +1,5 @@
-import { useEffect } from 'react';
+import { useContext, useEffect } from 'react';
+import { OrreryContext } from '../../ui/orrery';
 
 /** Keys and what they do. The list that `?` shows is this list, so the two cannot disagree. */
 
@@ -383,11 +384,12 @@ export function useKeyboard<C>(
   characters: boolean,
   turn: 'first' | 'last' = 'last',
 ): void {
+  const box = useContext(OrreryContext)?.box;
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       if (event.defaultPrevented || event.isComposing) return;
       const target = event.target instanceof Element ? event.target : null;
-      if (isKeptBy(target, event)) return;
+      if (isKeptBy(target, event) || (box && !box.current?.contains(target))) return;
       const command = find(event, characters);
       if (command === null) return;
       event.preventDefault();
@@ -395,5 +397,5 @@ export function useKeyboard<C>(
     }
     window.addEventListener('keydown', onKey, turn === 'first');
     return () => window.removeEventListener('keydown', onKey, turn === 'first');
-  }, [find, run, characters, turn]);
+  }, [find, run, characters, turn, box]);
 }

@@ -1,4 +1,4 @@
-import { BUILDER } from '../../store/place';
+import { BUILDER, NEW_LESSON } from '../../store/place';
 import { changeView, type State } from '../../store/store';
 import { fork } from '../sharing/runAsFile';
 import type { Entry } from './entry';
@@ -7,6 +7,7 @@ import type { Entry } from './entry';
 export function makingEntries({ place, run }: State): Entry[] {
   return [
     ...(place.page === 'build' ? [] : [build]),
+    writeLesson,
     ...(run === null ? [] : [forkThis, ...files]),
   ];
 }
@@ -17,6 +18,14 @@ const build: Entry = {
   title: BUILDER.title,
   words: 'builder new scenario drafts yaml 빌더 새 시나리오 초안',
   run: ({ follow }) => follow(BUILDER.link),
+};
+
+const writeLesson: Entry = {
+  id: 'write-lesson',
+  group: 'commands',
+  title: NEW_LESSON.title,
+  words: 'new own lecture template guide editor 새 수업 강의 템플릿 안내 편집기',
+  run: ({ follow }) => follow(NEW_LESSON.link),
 };
 
 const forkThis: Entry = {

@@ -9,6 +9,7 @@ import { useSay } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useLesson } from '../lesson/useLesson';
 import { backToLesson } from '../playback/depth';
+import { EditButton } from '../sharing/EditButton';
 import { FindButton, KeysButton, LangButton, ThemeButton } from './ViewButtons';
 
 /** A draft's run leads back to the builder. */
@@ -38,6 +39,7 @@ export function TopBar() {
       <LangButton />
       <ThemeButton />
       <ConsoleButton />
+      <EditButton className="quiet" />
       <ShareButton />
       <FindButton />
       <KeysButton />
@@ -62,6 +64,7 @@ export function ArticleBar() {
         </span>
       )}
       {lesson === null && <ConsoleButton />}
+      <EditButton className="quiet" />
       <LessonButton />
     </header>
   );

@@ -11,6 +11,7 @@ export const en = {
   'bar.seed': 'seed',
   'bar.seedHint': 'Seed of the run. Another number is another run of the same scenario.',
   'bar.console': 'Console',
+  'bar.edit': 'Edit',
   'bar.share': 'Share',
   'bar.find': 'Find an action, an entity or a scenario',
   'bar.keys': 'Keyboard shortcuts',

@@ -13,6 +13,7 @@ export const ko: Texts = {
   'bar.seed': '시드',
   'bar.seedHint': '실행의 시드예요. 숫자를 바꾸면 같은 시나리오가 다르게 흘러가요.',
   'bar.console': '콘솔',
+  'bar.edit': '편집',
   'bar.share': '공유',
   'bar.find': '동작, 개체, 시나리오 찾기',
   'bar.keys': '단축키',

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { unmodelledIn } from '../../../src/components/unmodelled';
 import { gapsOf } from '../../../src/player/gaps';
-import { allAnswers, resolveStep, strayOptions } from '../../../src/player/lesson';
+import { allAnswers, resolveStep } from '../../../src/player/lesson';
+import { lessonDoubts } from '../../../src/player/lessonDoubts';
 import { doubtsOf } from '../../../src/scenario/doubts';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario, placeFindings } from '../../../src/scenario/yaml';
@@ -188,7 +189,7 @@ lesson:
         - None
 `;
     const { history, branchOf } = told(read(text), 1);
-    expect(placeFindings(text, strayOptions(history, branchOf))).toMatchObject([
+    expect(placeFindings(text, lessonDoubts(history, branchOf))).toMatchObject([
       { line: 15, message: expect.stringContaining('no etcd.leaderCont when option 2') },
     ]);
   });

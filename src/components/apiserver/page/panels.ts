@@ -21,6 +21,7 @@ export const cluster = panel({
 export const map = figure({
   name: 'cluster',
   layers: ['kubectl', 'apiserver', 'etcd', 'place', 'controllers', 'scheduler', 'nodes'],
+  usual: ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler', 'nodes'],
   asks: 'below',
   load: () => import('./ClusterFigure'),
 });

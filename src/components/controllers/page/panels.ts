@@ -4,6 +4,7 @@ import { figure, panel } from '../../panel';
 export const replicas = figure({
   name: 'replicas',
   layers: ['wanted', 'nodes', 'pods', 'controller', 'labels', 'surplus'],
+  usual: ['wanted', 'nodes', 'pods'],
   asks: 'below',
   load: () => import('./ReplicasFigure'),
 });
@@ -128,6 +129,7 @@ export const lanes = panel({
 export const queue = figure({
   name: 'queue',
   layers: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
+  usual: ['changes', 'queue', 'keys', 'worker'],
   asks: 'below',
   glides: true,
   load: () => import('./lanes/QueueFigure'),

@@ -37,6 +37,7 @@ export const ring = figure({
     'supposed',
     'removed',
   ],
+  usual: ['members', 'leader', 'clients', 'values'],
   asks: 'beside',
   load: () => import('./RingFigure'),
   numbers: async () => (await import('./RingFigure')).numbersOf,

@@ -4,6 +4,7 @@ import { figure, panel } from '../../panel';
 export const copies = figure({
   name: 'copies',
   layers: ['stored', 'copies', 'answers'],
+  usual: ['stored', 'copies', 'answers'],
   asks: 'below',
   glides: true,
   load: () => import('./CopiesFigure'),

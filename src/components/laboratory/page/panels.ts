@@ -28,6 +28,7 @@ export const stores = figure({
     'letters',
     'lost',
   ],
+  usual: ['names', 'readers', 'answers'],
   asks: 'below',
   load: () => import('./StoresFigure'),
   numbers: async () => (await import('./StoresFigure')).numbersOf,

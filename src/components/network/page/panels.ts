@@ -31,6 +31,7 @@ export const zones = figure({
     'stateful',
     'schedulers',
   ],
+  usual: ['parts', 'pods'],
   asks: 'below',
   glides: true,
   load: () => import('./ZonesFigure'),

@@ -72,6 +72,7 @@ export const placement = figure({
     'schedulers',
     'events',
   ],
+  usual: ['nodes', 'waiting', 'pods'],
   asks: 'below',
   glides: true,
   load: () => import('./placement/PlacementFigure'),

@@ -1,0 +1,55 @@
+/** A lesson that already plays, with as little as a lesson needs. It is the first example of the guide. */
+
+const en = `apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: my-lesson
+  title: The leader stops
+cluster:
+  etcd: { members: 3 } # e1, e2, e3
+# What happens to the cluster, and when.
+timeline:
+  - { at: 4s, do: crash, target: leader }
+figure: ring
+# Each step plays the run up to its stop.
+lesson:
+  - stop: 3s
+    say: Three members have elected a leader.
+  - stop: 4.1s
+    say: The leader stops.
+    ask:
+      question: What do the other two do?
+      # The run says which is right, at the next stop.
+      options:
+        - text: They elect a new leader
+          if: { path: etcd.leaderCount, equals: 1 }
+        - text: They wait for the old one
+          if: { path: etcd.leaderCount, equals: 0 }
+          because: Two of three are a majority.
+  - stop: 9s
+    fly: [{ type: Vote }, { type: VoteResp }] # messages to watch
+    say: They miss it, and elect one of themselves.
+closing:
+  takeaway: A majority is enough to go on.
+`;
+
+const KOREAN = [
+  ['title: The leader stops', 'title: 리더가 멈추면'],
+  ['What happens to the cluster, and when.', '클러스터에 언제 무슨 일이 일어나는지 적어요.'],
+  ['Each step plays the run up to its stop.', '각 단계는 stop까지 실행을 재생해요.'],
+  ['Three members have elected a leader.', '세 멤버가 리더를 뽑았어요.'],
+  ['The leader stops.', '리더가 멈춰요.'],
+  ['What do the other two do?', '남은 둘은 어떻게 할까요?'],
+  ['The run says which is right, at the next stop.', '정답은 다음 stop에서 실행이 정해요.'],
+  ['They elect a new leader', '새 리더를 뽑아요'],
+  ['They wait for the old one', '옛 리더를 기다려요'],
+  ['Two of three are a majority.', '셋 중 둘이면 과반수예요.'],
+  ['messages to watch', '보여 줄 메시지'],
+  ['They miss it, and elect one of themselves.', '소식이 끊기자 둘 중 하나를 리더로 뽑아요.'],
+  ['A majority is enough to go on.', '과반수만 있으면 계속할 수 있어요.'],
+] as const;
+
+export const LESSON_TEMPLATE = {
+  en,
+  ko: KOREAN.reduce((text, [english, korean]) => text.replace(english, korean), en),
+};

@@ -1,0 +1,139 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { stepAt } from '../../../src/app/building/draftText';
+import { LESSON_TEMPLATE } from '../../../src/app/building/lessonTemplate';
+import { FIGURES } from '../../../src/components/panels';
+import { gapsOf } from '../../../src/player/gaps';
+import { allAnswers, resolveStep } from '../../../src/player/lesson';
+import { lessonDoubts } from '../../../src/player/lessonDoubts';
+import { sceneOf } from '../../../src/player/scene';
+import { doubtsOf } from '../../../src/scenario/doubts';
+import { parseScenario, placeFindings } from '../../../src/scenario/yaml';
+import { hasScenes } from '../../../src/store/steps';
+import { told } from '../../scenario/shipped';
+
+/** A lecturer's own lesson: the guide, the template, and what is told of a lesson that does not do what it says. */
+
+let runs = 0;
+
+function read(text: string) {
+  const parsed = parseScenario(text);
+  if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
+  // Runs are kept by their names.
+  return { ...parsed.scenario, id: `own-${++runs}` };
+}
+
+function played(text: string) {
+  const { scenario, history, branchOf } = told(read(text), 1);
+  const steps = scenario.lesson.map((step) => resolveStep(history, branchOf, step));
+  const found = [
+    ...doubtsOf(scenario),
+    ...gapsOf(scenario, steps),
+    ...lessonDoubts(history, branchOf),
+  ];
+  const place = { history, branchOf } as Parameters<typeof sceneOf>[0];
+  return {
+    doubts: placeFindings(text, found).map((one) => `${one.line} ${one.message}; ${one.remedy}`),
+    answers: allAnswers(history, branchOf, scenario).map(({ answer }) => answer),
+    plays: hasScenes(scenario) && steps.every((_, i) => sceneOf(place, i, []) !== null),
+  };
+}
+
+describe.each([
+  ['en', 'docs/write-a-lesson.md'],
+  ['ko', 'docs/write-a-lesson.ko.md'],
+] as const)('the guide in %s', (lang, file) => {
+  const guide = readFileSync(file, 'utf8');
+  const examples = [...guide.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => text);
+
+  test('begins with the template, and every example plays without a doubt', () => {
+    expect(examples[0]).toBe(LESSON_TEMPLATE[lang]);
+    expect(examples.map(played)).toMatchObject(
+      [{ option: 0 }, { option: 1 }, { kind: 'entity' }].map((answer) => ({
+        doubts: [],
+        answers: [answer],
+        plays: true,
+      })),
+    );
+  });
+
+  test('names only deeds, paths and layers that there are', () => {
+    const all = (pattern: RegExp) => [...guide.matchAll(pattern)].map(([, one]) => one);
+    const [deeds, paths] = [all(/\| `(do: .*?)`/g), all(/^\| `(\w+\.[\w.]+)`/gm)];
+    const [layers = ''] = all(/: (`members`, .*?`values`)/g);
+    expect([deeds.length, paths.length]).toEqual([6, 5]);
+    const { doubts } = played(`apiVersion: orrery/v1
+kind: Scenario
+metadata: { name: all, title: All }
+cluster: { ${all(/`(clients: .*?)`/g)[0]} }
+timeline: [${deeds.map((deed, i) => `{ at: ${2 * i + 3}s, ${deed} }`)}]
+figure: ring
+lesson:
+  - stop: 1s
+    show: [${layers.replaceAll('`', '')}]
+    say: One
+    ask:
+      question: Which?
+      options: [${paths.map((path) => `{ text: It, if: { path: ${path}, equals: never } }`)}, None]
+  - { stop: 19s, say: Two }
+`);
+    expect(doubts).toEqual([]);
+  });
+});
+
+const TEMPLATE = LESSON_TEMPLATE.en;
+
+test('four members that split two and two are two lines away from the template', () => {
+  const text = TEMPLATE.replace('members: 3', 'members: 4').replace(
+    'crash, target: leader',
+    'partition, groups: [[e1, e2], [e3, e4]]',
+  );
+  expect(played(text)).toMatchObject({ doubts: [], answers: [{ option: 1 }], plays: true });
+});
+
+test('every figure draws something before a step says what', () => {
+  for (const { name } of FIGURES) {
+    const { lesson } = read(TEMPLATE.replace('figure: ring', `figure: ${name}`));
+    expect(lesson[2]?.scene?.show.length, name).toBeGreaterThan(0);
+  }
+});
+
+const NEVER = '\nmoments: { never: { when: { path: etcd.leaderCount, equals: 3 } } }\n';
+test.each([
+  ['equals: 1', 'equals: 2', '19 no option is right in this run: etcd.leaderCount is 1;'],
+  ['equals: 0', 'atLeast: 1', '25 options 1 and 2 are both right'],
+  ['Count, equals: 0', 'Cont, equals: 0', 'cannot be right; did you mean "leaderCount"?'],
+  ['stop: 9s', 'stop: never', '27 step 3 never comes'],
+  [
+    '      question:',
+    '      reveal: never\n      question:',
+    '19 the moment never does not happen',
+  ],
+  [/say: Three.*/, 'clauses: [{ say: One, when: never }]', '15 the moment never does not happen'],
+  [/ {2}- stop: 9s\n.*\n.*\n/, '', '19 no step shows the answer'],
+  [
+    / {6}# The run.*majority\.\n/s,
+    '      kind: number\n      answer: { path: etcd.term, at: 9s }\n',
+    '20 a question of the kind number is not asked on a figure',
+  ],
+  [
+    / {6}# The run.*majority\.\n/s,
+    '      kind: entity\n      answer: { memberOf: never }\n',
+    '19 this run has no answer',
+  ],
+])('a lesson with %s as %j is told at its line', (before, after, said) => {
+  expect(played(TEMPLATE.replace(before, after) + NEVER).doubts).toEqual([
+    expect.stringContaining(said),
+  ]);
+});
+
+test('the cursor is in a step from the beginning of its first line to the end of its last', () => {
+  const manifest = 'apiVersion: v1\nkind: Secret\n---\n';
+  for (const text of [TEMPLATE, manifest + TEMPLATE]) {
+    const at = (words: string, more = 0) => stepAt(text, text.indexOf(words) + more);
+    expect([at('title'), at('  - stop: 3s'), at('  - stop: 4.1s', -1)]).toEqual([null, 0, 0]);
+    expect([at('  - stop: 4.1s'), at('because'), at('closing', -1)]).toEqual([1, 1, 2]);
+    expect([at('closing'), stepAt(text, text.length)]).toEqual([3, 3]);
+  }
+  expect(stepAt(`${TEMPLATE}a: [`, TEMPLATE.indexOf('because'))).toBeNull();
+});
