@@ -10,16 +10,16 @@ import { readShelf, useDrafts } from './drafts';
  */
 export function editOwn(store: Store): void {
   const { place, run, view } = store.getState();
-  if (!('route' in place) || place.route.kind !== 'custom' || run === null) return;
-  const document = place.route.document as object;
+  if (!('route' in place) || place.route.kind !== 'custom') return;
+  const document = place.route.document as { readonly seed?: number };
   const said = inOneOrder(document);
   readShelf();
   const text =
     [view.source, ...useDrafts.getState().all.values()].find((one) => {
       const parsed = parseScenario(one);
       return 'document' in parsed && inOneOrder(parsed.document) === said;
-    }) ?? withActions(document, { seed: run.input.scenario.seed, actions: [], comment: '' });
-  useDrafts.setState({ ran: { text, input: run.input } });
+    }) ?? withActions(document, { seed: document.seed ?? 1, actions: [], comment: '' });
+  useDrafts.setState({ ran: run && { text, input: run.input } });
   changeView(store, { handed: { name: '', text } });
   window.location.hash = BUILDER.link;
 }

@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react';
 import { changeView } from '../../store/store';
-import { otherLang, type Theme } from '../../store/view';
+import { otherLang, type Theme, togglePresenting } from '../../store/view';
 import { part } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -122,6 +122,30 @@ function More() {
           onClick={() => changeView(store, { shareOpen: true })}
         >
           {words.share}
+        </button>
+        {view.role === 'own' &&
+          (['speaker', 'class'] as const).map((classroom) => (
+            <button
+              key={classroom}
+              type="button"
+              className="quiet"
+              onClick={() => changeView(store, { classroom })}
+            >
+              {words[classroom]}
+            </button>
+          ))}
+        <button type="button" className="quiet" onClick={() => changeView(store, { qrOpen: true })}>
+          {words.qr}
+        </button>
+        <button
+          type="button"
+          className="quiet"
+          onClick={() => {
+            setOpen(false);
+            changeView(store, togglePresenting(view));
+          }}
+        >
+          {view.presenting === null ? words.present : words.stopPresenting}
         </button>
         <button type="button" className="quiet" onClick={() => setSource(true)}>
           {words.source}
