@@ -36,7 +36,7 @@ export function checkLesson(scenario: Scenario): Finding[] {
             finding(
               [...path, 'stop'],
               'this is after the end of the run',
-              'choose an earlier moment',
+              'choose an earlier moment, or let the run be longer with until',
             ),
           ]
         : [];
@@ -106,6 +106,15 @@ function checkOptions(ask: Question, step: LessonStep, path: Path): Finding[] {
       ...(because === null
         ? []
         : checkText(because, facts, [...path, 'options', j, 'because'], `option ${j + 1}`)),
+      ...(isBare(test)
+        ? [
+            finding(
+              [...path, 'options', j, 'if'],
+              'this test compares nothing, so it would always hold',
+              'add equals, atLeast, atMost or contains',
+            ),
+          ]
+        : []),
       ...factsOf(test)
         .filter((name) => !Object.hasOwn(facts, name))
         .map((name) =>
@@ -117,6 +126,12 @@ function checkOptions(ask: Question, step: LessonStep, path: Path): Finding[] {
         ),
     ]),
   ];
+}
+
+function isBare(test: RunTest | null): boolean {
+  if (test === null) return false;
+  if ('all' in test) return test.all.some(isBare);
+  return 'path' in test && !['equals', 'atLeast', 'atMost', 'contains'].some((one) => one in test);
 }
 
 function factsOf(test: RunTest | null): string[] {

@@ -94,7 +94,15 @@ function perhapsBefore(timeline: readonly TimelineEntry[], i: number): Action[] 
 }
 
 export function unknownMember(path: Path, name: string, known: readonly string[]): Finding {
-  return finding(path, `there is no member ${name}`, suggestion(name, known));
+  return finding(path, `there is no member ${name}`, memberAdvice(name, known));
+}
+
+/** Whoever names the next member has hardly mistyped the first. */
+function memberAdvice(name: string, known: readonly string[]): string {
+  const isNext = name === `e${known.filter((one) => /^e\d$/.test(one)).length + 1}`;
+  return isNext && known.includes('e1')
+    ? `write members: ${name.slice(1)} under cluster.etcd, or name one of ${known.join(', ')}`
+    : suggestion(name, known);
 }
 
 /** Whom an action can name, in short names. */
@@ -183,7 +191,7 @@ export function strangersAmong(
       finding(
         path,
         missingProcess(name) ?? `there is no ${word} ${name}`,
-        suggestion(name.replace(/^kube-/, ''), there),
+        memberAdvice(name.replace(/^kube-/, ''), there),
       ),
     );
 }

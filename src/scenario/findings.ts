@@ -45,10 +45,15 @@ function fieldOf(value: unknown, key: string | number): unknown {
     : undefined;
 }
 
-/** Of several verbs, or plugins, only the one that is written. */
+/** Of several verbs, plugins or kinds of question, only the one that is written, or that holds when none is. */
 function fitting(shapes: readonly Shape[], value: unknown): Shape[] {
-  const key = shapes.some(({ entries }) => entries?.name?.literal !== undefined) ? 'name' : 'do';
-  const own = shapes.filter((shape) => shape.entries?.[key]?.literal === fieldOf(value, key));
+  const tells = (key: string) =>
+    shapes.some(({ entries }) => entries?.[key]?.literal !== undefined);
+  const key = ['name', 'do', 'kind'].find(tells) ?? 'do';
+  const written = fieldOf(value, key);
+  const own = shapes.filter(({ entries }) =>
+    [entries?.[key]?.literal, entries?.[key]?.wrapped?.literal ?? {}].includes(written),
+  );
   return own.length > 0 ? own : [...shapes];
 }
 

@@ -114,13 +114,17 @@ const moment = v.strictObject({ when: condition, plus: v.optional(offset, '0s') 
 /** A time such as `2s`, a moment's name, or `{moment: cut, plus: 200ms}`. */
 const momentRef = v.pipe(
   v.union(
-    [duration, name, v.strictObject({ moment: name, plus: v.optional(offset, '0s') })],
+    [
+      duration,
+      v.pipe(
+        name,
+        v.transform((moment) => ({ moment, plus: 0 })),
+      ),
+      v.strictObject({ moment: name, plus: v.optional(offset, '0s') }),
+    ],
     'write a time such as 2s, or {moment: NAME, plus: 200ms}',
   ),
-  v.transform((value) => {
-    if (typeof value === 'string') return { moment: value, plus: 0 };
-    return typeof value === 'number' ? { at: value } : value;
-  }),
+  v.transform((value) => (typeof value === 'number' ? { at: value } : value)),
 );
 
 const branch = v.optional(v.pipe(v.string(), v.regex(/^[A-D]$/, 'write a branch: A, B, C or D')));

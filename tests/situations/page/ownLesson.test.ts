@@ -127,6 +127,25 @@ test.each([
   ]);
 });
 
+test.each([
+  ['stop: 9s', 'stop: 9 seconds', '27 .*write a time such as 2s'],
+  ['stop: 9s', 'stop: 30s', '27 .*longer with until'],
+  ['crash, target: leader', 'partition, groups: [[e1, e2], [e3, e4]]', '10 .*write members: 4'],
+  [', equals: 1', '', '23 this test compares nothing'],
+  ['      options:', '      answer: 1\n      options:', '21 unknown field "answer"'],
+  [
+    '      options:',
+    '      kind: choice\n      unit: s\n      options:',
+    '22 unknown field "unit"',
+  ],
+])('%s miswritten as %j is refused with its remedy', (before, after, said) => {
+  const parsed = parseScenario(TEMPLATE.replace(before, after));
+  const problems = 'problems' in parsed ? parsed.problems : [];
+  expect(problems.map((one) => `${one.line} ${one.message}; ${one.remedy}`)).toEqual([
+    expect.stringMatching(`^${said}`),
+  ]);
+});
+
 test('the cursor is in a step from the beginning of its first line to the end of its last', () => {
   const manifest = 'apiVersion: v1\nkind: Secret\n---\n';
   for (const text of [TEMPLATE, manifest + TEMPLATE]) {
