@@ -57,7 +57,7 @@ const VISITS = [
   // their reasons come with the first click.
   {
     name: 'shared',
-    test: /src\/ui\/(?![wW]hy|card|asking|axis|[cC]odeEditor)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|components\/(?:explanation|kubelet\/types)\.ts$/,
+    test: /src\/ui\/(?![wW]hy|card|asking|axis|[cC]odeEditor)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|sharing\/EditButton\.tsx$|components\/(?:explanation|kubelet\/types)\.ts$/,
     priority: 3,
   },
   // Figures read quantities too, and would fetch all verbs for it.

@@ -1,4 +1,3 @@
-import { repairLink } from './repair';
 
 /** Links: what they say, and how they are written. State never travels, only what it was made from. */
 export interface Link {
@@ -131,9 +130,21 @@ async function pathOf(route: Route): Promise<string> {
   }
 }
 
+/** A fragment to which nothing can have happened: whoever opens one does not wait for the code that repairs. */
+const WHOLE =
+  /^(?:#\/?|#(?:\/[\w.-]*[\w-])+(?:\?(?:(?!\w*clid|igsh)[a-z]+=[\w.,/-]*[\w-](?:&(?!$)|$))+)?)?$/;
+
+/** Where that code cannot be fetched, the link is read as it is. */
+function repaired(text: string): Promise<string> {
+  return import('./repair').then(
+    ({ repairLink }) => repairLink(text),
+    () => text.slice(text.indexOf('#') + 1),
+  );
+}
+
 /** Reads a link's fragment, or a whole address; keeps whatever can be read. */
 export async function parseLink(text: string): Promise<ParsedLink> {
-  const hash = repairLink(text);
+  const hash = WHOLE.test(text) ? text.slice(1) : await repaired(text);
   const cut = hash.indexOf('?');
   const path = cut < 0 ? hash : hash.slice(0, cut);
   const problems: LinkProblem[] = [];

@@ -20,7 +20,6 @@ import type { Body, SimEvent } from '../kernel/types';
 import { chainOf } from './causality';
 import type { History } from './history';
 import { answerOf } from './lesson';
-import { lessonDoubts } from './lessonDoubts';
 import { nextTask, type Place } from './runs';
 import { sceneOf, sceneryOf } from './scene';
 import type { Arrived, Elsewhere, Queries } from './types';
@@ -114,7 +113,8 @@ const inquiries: {
     return actor === null ? null : chartOf(actor);
   },
   completions: async ({ world }, ask) => (await import('./completion')).completionsOf(world, ask),
-  doubts: ({ history, branchOf }) => lessonDoubts(history, branchOf),
+  doubts: async ({ history, branchOf }) =>
+    (await import('./lessonDoubts')).lessonDoubts(history, branchOf),
   ending: async (place, ask) => (await import('./transcript')).endingOf(place, ask),
   transcript: async (place, ask) => (await import('./transcript')).transcriptOf(place, ask),
   departs: ({ history }, { way }) => departure(history, way),

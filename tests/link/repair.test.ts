@@ -81,6 +81,11 @@ describe('what happens to a link on its way is taken back:', () => {
     }
   });
 
+  test('in a bare fragment as in an address', async () => {
+    for (const tail of ['.', '/', '&', '?', '&gclid=a1', '&igsh=a', '&utm_term=a', '&amp'])
+      expect(await parseLink(SHORT + tail), tail).toEqual(await parseLink(SHORT));
+  });
+
   test('an end that was cut off', async () => {
     const { link, problems } = await parseLink(`${SHORT}&a=1.i442ND…`);
     expect(link).toEqual((await parseLink(SHORT)).link);

@@ -95,10 +95,13 @@ function createPreview(page: Orrery): Preview {
       );
       if (ticket !== shown || opening === null) return null;
       const step = stepNow();
-      const { playback, instant } = store.getState();
+      const { playback, instant, run } = store.getState();
       // A player that broke or has grown too large is not trusted again.
       if (playback.state === 'broken' || instant.failure !== null) session.close();
-      await session.open({ ...opening, beside: null, moment: 'start' });
+      else if (run?.isComplete && withoutWords(run.input.scenario) === withoutWords(scenario))
+        store.setState({ run: { ...run, input: opening.input }, guesses: {} });
+      if (store.getState().run?.input !== opening.input)
+        await session.open({ ...opening, beside: null, moment: 'start' });
       if (ticket !== shown) return null;
       // An edit shows how its step ends, with the question: nobody wants the film again after each word.
       stand(scenario, wanted ?? step ?? 0, step !== null, route);
@@ -119,6 +122,14 @@ function createPreview(page: Orrery): Preview {
       wanted = null;
     },
   };
+}
+
+/** Other words make no other run, and that of a whole cluster takes seconds. */
+function withoutWords({ title, summary, question, lesson, closing, ...rest }: Scenario): string {
+  const told = JSON.stringify([lesson, closing], (key, value) =>
+    key === 'en' || key === 'ko' ? '' : value,
+  );
+  return told + JSON.stringify(rest);
 }
 
 function answerAt(step: number, ask: Question, answer: QuestionAnswer, lang: Lang): Finding {
