@@ -1,4 +1,3 @@
-
 /** Links: what they say, and how they are written. State never travels, only what it was made from. */
 export interface Link {
   readonly route: Route;

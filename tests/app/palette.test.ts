@@ -208,6 +208,7 @@ describe('the palette of the gallery', () => {
       ...TERMS.map(({ name }) => `word/${name.en}`),
       'pending',
       'build',
+      'write-lesson',
     ]);
   });
 });
