@@ -62,6 +62,7 @@ async function fetchAhead(): Promise<void> {
     fetchInquiries(),
     import('./transcript'),
     import('./completion'),
+    import('./lessonDoubts'),
     import('../components/kubectl/cli/rehearsal'),
     import('../components/scheduler/board'),
     import('../components/scheduler/sim/cel'),
