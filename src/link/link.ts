@@ -1,5 +1,3 @@
-import { repairLink } from './repair';
-
 /** Links: what they say, and how they are written. State never travels, only what it was made from. */
 export interface Link {
   readonly route: Route;
@@ -12,7 +10,7 @@ export type Route =
   /** The tool that says why a pod is Pending; what it reads is no part of a link. */
   | { readonly kind: 'pending' }
   /** The builder; `text` = a draft that travels in the link, comments and all. */
-  | { readonly kind: 'build'; readonly text?: string }
+  | { readonly kind: 'build'; readonly text?: string; readonly isNewLesson?: true }
   | { readonly kind: 'scenario'; readonly id: string }
   /** A scenario document that travels in the link itself. */
   | { readonly kind: 'custom'; readonly document: unknown }
@@ -101,7 +99,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
 }
 
 /** What `encodeURIComponent` leaves and a reader takes for the end of a sentence or bracket around the link. */
-const SENTENCE = /[!'()*]|\.$/g;
+const SENTENCE = /[!'()*]|[.~]$/g;
 
 function escaped(mark: string): string {
   return `%${mark.charCodeAt(0).toString(16).toUpperCase()}`;
@@ -118,6 +116,7 @@ async function pathOf(route: Route): Promise<string> {
     case 'pending':
       return '/why-pending';
     case 'build':
+      if (route.isNewLesson) return '/write-a-lesson';
       return route.text === undefined ? '/build' : `/build/${await encodePayload(route.text)}`;
     case 'scenario':
       return `/s/${encodeURIComponent(route.id)}`;
@@ -130,9 +129,21 @@ async function pathOf(route: Route): Promise<string> {
   }
 }
 
+/** A fragment to which nothing can have happened: whoever opens one does not wait for the code that repairs. */
+const WHOLE =
+  /^(?:#\/?|#(?:\/[\w.-]*[\w-])+(?:\?(?:(?!\w*clid|igsh)[a-z]+=[\w.,/-]*[\w-](?:&(?!$)|$))+)?)?$/;
+
+/** Where that code cannot be fetched, the link is read as it is. */
+function repaired(text: string): Promise<string> {
+  return import('./repair').then(
+    ({ repairLink }) => repairLink(text),
+    () => text.slice(text.indexOf('#') + 1),
+  );
+}
+
 /** Reads a link's fragment, or a whole address; keeps whatever can be read. */
 export async function parseLink(text: string): Promise<ParsedLink> {
-  const hash = repairLink(text);
+  const hash = WHOLE.test(text) ? text.slice(1) : await repaired(text);
   const cut = hash.indexOf('?');
   const path = cut < 0 ? hash : hash.slice(0, cut);
   const problems: LinkProblem[] = [];
@@ -160,6 +171,7 @@ async function routeOf(path: string, problems: LinkProblem[]): Promise<Route> {
   if (path === '' || path === '/') return { kind: 'gallery' };
   if (/^\/why-pending\/?$/i.test(path)) return { kind: 'pending' };
   if (/^\/build\/?$/i.test(path)) return { kind: 'build' };
+  if (/^\/write-a-lesson\/?$/i.test(path)) return { kind: 'build', isNewLesson: true };
   const scenario = /^\/s\/([^/]+)\/?$/i.exec(path);
   if (scenario !== null) return { kind: 'scenario', id: decodeText(scenario[1] ?? '') };
   const live = /^\/live\/([\w-]{1,100})$/.exec(path);

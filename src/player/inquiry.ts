@@ -36,6 +36,7 @@ type Own =
   | 'completions'
   | 'departs'
   | 'diverge'
+  | 'doubts'
   | 'ending'
   | 'explain'
   | 'fingerprint'
@@ -112,6 +113,8 @@ const inquiries: {
     return actor === null ? null : chartOf(actor);
   },
   completions: async ({ world }, ask) => (await import('./completion')).completionsOf(world, ask),
+  doubts: async ({ history, branchOf }) =>
+    (await import('./lessonDoubts')).lessonDoubts(history, branchOf),
   ending: async (place, ask) => (await import('./transcript')).endingOf(place, ask),
   transcript: async (place, ask) => (await import('./transcript')).transcriptOf(place, ask),
   departs: ({ history }, { way }) => departure(history, way),
