@@ -4,12 +4,12 @@ metadata:
   name: figure-8
   title: { en: "Figure 8: counting is not enough", ko: "그림 8: 세기만 해서는 안 되는 이유" }
   summary:
-    en: The Raft paper's figure 8, with its rule switched off. A write that was answered ok is lost.
-    ko: Raft 논문의 그림 8을 규칙을 끄고 실행해요. ok라고 답한 쓰기가 사라져요.
+    en: The Raft paper's figure 8, with its rule and without. Without it a write that was answered ok is lost.
+    ko: Raft 논문의 그림 8을 규칙을 켜고 한 번, 끄고 한 번 실행해요. 끄면 ok라고 답한 쓰기가 사라져요.
   question: { en: Is a majority always enough?, ko: 과반수면 언제나 충분할까요? }
   topic: etcd
   level: 3
-  minutes: 8
+  minutes: 5
 seed: 42
 until: 7s
 rate: 0.25
@@ -27,212 +27,256 @@ cluster:
       - { term: 1, entries: 1 }
     # One entry at a time, so that the old one may arrive without the new one behind it.
     maxSizePerMessage: 0
-    rules:
-      ownTermCommit: false
   network:
     # The paper's messages travel alone: what a cut ends never comes.
     raw: true
     latency: { min: 4ms, max: 8ms }
     clientLatency: 1ms
   clients:
-    - name: c1
-    - name: c2
-    - name: reader
-branches:
-  - label: { en: With the rule, ko: 규칙을 켜고 }
-    actions:
-      - { at: 0s, do: set, rule: ownTermCommit, to: true }
+    - { name: writer, title: { en: writer, ko: 쓰는 쪽 } }
+    # It has no title and is not drawn.
+    - name: other
 timeline:
-  # (a) e1 leads term 2 and gets x=1 to e2 only. The client stands at e2, which will be there to answer.
-  - { at: 200ms, name: push-two, do: fire, target: e1, event: TIMER_FIRED }
-  - { at: 600ms, name: cut-a, do: partition, groups: [[e1, e2], [e3, e4, e5]] }
-  - { at: 700ms, name: write, do: put, client: c1, member: e2, key: x, value: 1 }
+  - { at: 200ms, do: fire, target: e1, event: TIMER_FIRED }
+  # (a) e1 gets x to e2 only. The writer stands at e2, which will be there to answer.
+  - { at: 600ms, do: partition, groups: [[e1, e2], [e3, e4, e5]] }
+  - { at: 700ms, name: write, do: put, client: writer, member: e2, key: x, value: 1, timeout: 2s }
   - { at: 900ms, name: crash-a, do: crash, target: e1 }
-  # (b) e5 leads term 3 by the votes of e3 and e4, and takes a write that reaches nobody.
-  - { at: 1000ms, name: push-three, do: fire, target: e5, event: TIMER_FIRED }
-  - { when: { leader: [e5] }, name: cut-b, do: isolate, target: e5 }
-  - { at: 1150ms, name: write-other, do: put, client: c2, member: e5, key: y, value: 1 }
+  # (b) e5 leads by the votes of e3 and e4, and takes a write that reaches nobody.
+  - { at: 1000ms, name: push-b, do: fire, target: e5, event: TIMER_FIRED }
+  - { when: { leader: [e5], after: push-b }, do: partition, groups: [[e1, e2, e3, e4], [e5]] }
+  - { at: 1150ms, name: other, do: put, client: other, member: e5, key: y, value: 1 }
   - { at: 1300ms, name: crash-b, do: crash, target: e5 }
-  # (c) e1 is back, leads term 4 by the votes of e2 and e3, and goes on copying. Its first try, in term 3,
-  # fails, because e3 has voted in that term already.
-  - { at: 1400ms, name: restart-c, do: restart, target: e1 }
-  - { at: 1400ms, name: cut-c, do: partition, groups: [[e1, e2, e3], [e4, e5]] }
+  # (c) e1 is back, leads by the votes of e2 and e3, and goes on copying. Its first try fails: e3 has voted in that term.
+  - { at: 1400ms, do: restart, target: e1 }
+  - { at: 1400ms, do: partition, groups: [[e1, e2, e3], [e4, e5]] }
   - { at: 1450ms, do: fire, target: e1, event: TIMER_FIRED }
-  - { at: 1550ms, name: push-four, do: fire, target: e1, event: TIMER_FIRED }
-  # As soon as e3 has said that it holds x=1, it hears nothing more: the entry of term 4 does not reach it.
+  - { at: 1550ms, name: push-c, do: fire, target: e1, event: TIMER_FIRED }
+  # As soon as e3 has said that it holds x, it hears nothing more: the entry of e1's new term does not reach it.
+  - when: { event: { type: AppResp, from: e3, to: e1 }, after: copied }
+    name: cut
+    do: cut
+    from: e1
+    to: e3
+  # (d) Two of five stop. e5 is back, and needs two tries as well.
+  - { when: { action: cut }, plus: 200ms, name: crash-c, do: crash, target: e1 }
+  - { when: { action: cut }, plus: 200ms, do: crash, target: e2 }
+  - { when: { action: cut }, plus: 300ms, do: heal }
+  - { when: { action: cut }, plus: 300ms, name: back, do: restart, target: e5 }
+  - { when: { action: cut }, plus: 350ms, do: fire, target: e5, event: TIMER_FIRED }
+  - { when: { action: cut }, plus: 450ms, name: push-d, do: fire, target: e5, event: TIMER_FIRED }
+  # All five agree again, e1 leads, and the same happens without the rule. It comes second: what it breaks stays broken.
+  - { at: 2800ms, do: restart, target: e1 }
+  - { at: 2800ms, do: restart, target: e2 }
+  - { at: 3200ms, do: transfer, to: e1 }
+  - { at: 3400ms, name: rule-off, do: set, rule: ownTermCommit, to: false }
+  - { at: 3600ms, do: partition, groups: [[e1, e2], [e3, e4, e5]] }
   - {
-      when: { event: { type: AppResp, from: e3, to: e1 }, after: copied },
-      name: cut-d,
-      do: cut,
-      from: e1,
-      to: e3,
+      at: 3700ms,
+      name: write-2,
+      do: put,
+      client: writer,
+      member: e2,
+      key: x,
+      value: 2,
+      timeout: 2s,
     }
-  # (d) Two of five stop. e5 is back, again with two tries: e3 has voted for e1 in term 4.
-  - { when: { action: cut-d }, plus: 200ms, name: crash-c, do: crash, target: e1 }
-  - { when: { action: cut-d }, plus: 200ms, do: crash, target: e2 }
-  - { when: { action: cut-d }, plus: 300ms, name: restart-d, do: restart, target: e5 }
-  - { when: { action: cut-d }, plus: 300ms, do: heal }
-  - { when: { action: cut-d }, plus: 350ms, do: fire, target: e5, event: TIMER_FIRED }
+  - { at: 3900ms, name: crash-a-2, do: crash, target: e1 }
+  - { at: 4000ms, name: push-b-2, do: fire, target: e5, event: TIMER_FIRED }
+  - { when: { leader: [e5], after: push-b-2 }, do: partition, groups: [[e1, e2, e3, e4], [e5]] }
+  - { at: 4150ms, name: other-2, do: put, client: other, member: e5, key: y, value: 2 }
+  - { at: 4300ms, name: crash-b-2, do: crash, target: e5 }
+  - { at: 4400ms, do: restart, target: e1 }
+  - { at: 4400ms, do: partition, groups: [[e1, e2, e3], [e4, e5]] }
+  - { at: 4450ms, do: fire, target: e1, event: TIMER_FIRED }
+  - { at: 4550ms, name: push-c-2, do: fire, target: e1, event: TIMER_FIRED }
+  - when: { event: { type: AppResp, from: e3, to: e1 }, after: copied-2 }
+    name: cut-2
+    do: cut
+    from: e1
+    to: e3
+  - { when: { action: cut-2 }, plus: 200ms, name: crash-c-2, do: crash, target: e1 }
+  - { when: { action: cut-2 }, plus: 200ms, do: crash, target: e2 }
+  - { when: { action: cut-2 }, plus: 300ms, do: heal }
+  - { when: { action: cut-2 }, plus: 300ms, name: back-2, do: restart, target: e5 }
+  - { when: { action: cut-2 }, plus: 350ms, do: fire, target: e5, event: TIMER_FIRED }
   - {
-      when: { action: cut-d },
+      when: { action: cut-2 },
       plus: 450ms,
-      name: push-five,
+      name: push-d-2,
       do: fire,
       target: e5,
       event: TIMER_FIRED,
     }
-  - {
-      when: { leader: [e5], after: push-five },
-      plus: 200ms,
-      name: read,
-      do: get,
-      client: reader,
-      member: e5,
-      key: x,
-    }
 moments:
-  leads-two: { when: { leader: [e1] }, plus: 300ms }
   stored: { when: { event: { type: append, member: e2 }, after: write } }
-  copied: { when: { event: { type: append, member: e3 }, after: push-four } }
-  counted: { when: { event: { type: AppResp, from: e3, to: e1 }, after: copied } }
-  told: { when: { event: { type: answer, where: { client: c1 } } } }
-  leads-five: { when: { event: { type: role, where: { to: leader } }, after: crash-c } }
-  struck: { when: { event: { type: truncate, member: e3 }, after: leads-five } }
-  looked: { when: { event: { type: answer, where: { client: reader } } } }
-poster: { moment: leads-five, plus: 1ms }
+  leads-b: { when: { leader: [e5] } }
+  noted: { when: { event: { type: append, member: e5 }, after: other } }
+  leads-c: { when: { event: { type: role, where: { to: leader } }, after: push-c } }
+  copied: { when: { event: { type: append, member: e3 }, after: push-c } }
+  told:
+    { when: { event: { type: answer, where: { client: writer, label: put x=1, outcome: ok } } } }
+  leads-d: { when: { event: { type: role, where: { to: leader } }, after: crash-c } }
+  struck: { when: { event: { type: truncate, member: e3 }, after: leads-d } }
+  settled: { when: { commit: { member: e5, label: y=1 } } }
+  copied-2: { when: { event: { type: append, member: e3 }, after: push-c-2 } }
+  told-2:
+    { when: { event: { type: answer, where: { client: writer, label: put x=2, outcome: ok } } } }
+  leads-d-2: { when: { event: { type: role, where: { to: leader } }, after: crash-c-2 } }
+  struck-2: { when: { event: { type: truncate, member: e3 }, after: leads-d-2 } }
+  settled-2: { when: { commit: { member: e5, label: y=2 } } }
+poster: { moment: copied, plus: 1ms }
 expect:
   - { at: { moment: stored, plus: 50ms }, path: etcd.members.e3.last, equals: 2 }
-  - { at: { moment: counted, plus: 15ms }, path: clients.c1.last.text, equals: OK }
-  - { at: { moment: counted, plus: 15ms }, branch: B, path: clients.c1.waiting, equals: 1 }
-  - { at: { moment: counted, plus: 15ms }, path: etcd.members.e2.keys.x, equals: "1" }
-  - { at: { moment: leads-five, plus: -1ms }, path: raft.violations, equals: 0 }
-  - { at: { moment: leads-five }, path: raft.violations, atLeast: 1 }
+  - { at: { moment: settled }, path: clients.writer.ok, equals: 0 }
+  - { at: { moment: settled }, path: etcd.leader, equals: e5 }
+  - { at: { moment: told-2 }, path: etcd.members.e2.keys.x, equals: "2" }
+  - { at: { moment: leads-d-2, plus: -1ms }, path: raft.violations, equals: 0 }
+  - { at: { moment: leads-d-2 }, path: raft.violations, atLeast: 1 }
   - { path: raft.broken.0, equals: Leader Completeness }
-  - { path: clients.c1.ok, equals: 1 }
-  - { path: clients.reader.ok, equals: 1 }
-  - { path: clients.reader.last.text, equals: "" }
-  - { path: etcd.members.e3.keys.y, equals: "1" }
+  - { path: clients.writer.ok, equals: 1 }
+  - { path: etcd.members.e3.keys.y, equals: "2" }
   - { path: etcd.leader, equals: e5 }
-  - { branch: B, path: raft.violations, equals: 0 }
-  - { branch: B, path: clients.c1.ok, equals: 0 }
-  - { branch: B, path: clients.c1.last.text, equals: context deadline exceeded }
-  - { branch: B, path: etcd.leader, equals: e5 }
+figure: ring
 lesson:
-  - stop: { moment: leads-two }
-    focus: [etcd/e1]
-    say:
-      en: Figure 8 of the Raft paper, played by hand. We stop members, start them, set timers off. In A one rule of Raft is switched off, in B it holds. e1 leads term 2.
-      ko: Raft 논문의 그림 8을 손으로 재현해요. 멤버를 멈추고 켜고 타이머를 울려요. A는 Raft의 규칙 하나를 껐고 B는 그대로예요. e1이 임기 2의 리더예요.
+  - stop: 500ms
+    show: [members, ownTerms, ownTermCommit]
+    clauses:
+      - en: "Here an “ok” will get lost, as in the Raft paper."
+        ko: Raft 논문에서처럼 “ok”를 받은 쓰기가 사라질 거예요.
+      - en: One rule prevents that. First we leave it on.
+        ko: 이를 막는 규칙이 하나 있어요. 먼저 켜 두고 봐요.
     noteRef: E5
-  - stop: { moment: stored }
-    focus: [etcd/e1, etcd/e2]
-    say:
-      en: A client writes x=1. The network is cut, so of the four others only e2 gets it. Two of five hold it, and the client waits.
-      ko: 클라이언트가 x=1을 써요. 네트워크가 끊겨서 나머지 넷 중 e2만 받아요. 다섯 중 둘이 가졌고, 클라이언트는 기다려요.
+  - from: { moment: write }
+    stop: { moment: stored, plus: 20ms }
+    show: [members, ownTerms, ownTermCommit, entries, clients, titled]
+    fly: [{ type: Prop, from: e2 }, { type: App, label: x=1, first: 4 }]
+    clauses:
+      - en: Behind a cut only e1 and e2 get x=1.
+        ko: 네트워크가 끊겨 x=1은 e1과 e2만 받아요.
+        when: { moment: stored }
+      - en: An entry of the log keeps its term.
+        ko: 로그의 항목에는 임기가 함께 적혀요.
+        when: { moment: stored }
     noteRef: E5
-  - stop: { moment: crash-b, plus: 20ms }
-    focus: [etcd/e5]
-    say:
-      en: e1 stops. e5 leads term 3 with the votes of e3 and e4, which have never seen x=1. Cut off, it takes y=1, and stops with it on its disk.
-      ko: e1이 멈춰요. e5가 x=1을 본 적 없는 e3과 e4의 표로 임기 3의 리더가 돼요. 끊긴 채 y=1을 받고, 디스크에 둔 채 멈춰요.
+  - stop: { moment: crash-b }
+    lasts: 3500ms
+    through: [{ moment: leads-b }]
+    clauses:
+      - { en: e1 stops., ko: e1이 멈춰요., when: { moment: crash-a } }
+      - en: "e5 is elected, notes y=1 all alone,"
+        ko: "e5가 리더가 되어 y=1을 혼자만 적고,"
+        when: { moment: noted }
+      - { en: and stops too., ko: 역시 멈춰요., when: { moment: crash-b } }
     noteRef: E5
   - stop: { moment: copied }
-    focus: [etcd/e1, etcd/e3]
-    say:
-      en: "e1 is back, leads term 4, and goes on copying. x=1 reaches e3: now three of five hold it. It is an entry of term 2, and e1 leads term 4."
-      ko: "e1이 돌아와 임기 4의 리더가 되고 복사를 이어 가요. x=1이 e3에 닿아 다섯 중 셋이 가졌어요. 항목은 임기 2의 것이고, e1은 임기 4의 리더예요."
+    fly: [{ type: App, from: e1, to: e3, label: x=1, first: 1 }]
+    clauses:
+      - { en: e1 leads again., ko: e1이 다시 리더예요., when: { moment: leads-c } }
+      - { en: Now three of five have x=1., ko: 이제 셋이 x=1을 가졌어요., when: { moment: copied } }
     noteRef: E5
     ask:
       kind: choice
-      question:
-        {
-          en: e1 hears of the third copy. Where does it commit x=1?,
-          ko: e1이 세 번째 사본을 알게 돼요. 어디에서 x=1을 커밋할까요?,
-        }
-      reveal: { moment: counted, plus: 1ms }
-      facts:
-        off: { branch: A, path: etcd.members.e1.commit, at: { moment: counted, plus: 1ms } }
-        on: { branch: B, path: etcd.members.e1.commit, at: { moment: counted, plus: 1ms } }
+      at: client/writer
+      question: { en: Does the writer hear “ok”?, ko: 쓰는 쪽은 “ok”를 받을까요? }
+      reveal: { moment: cut, plus: 150ms }
       options:
-        - text:
-            {
-              en: "In both: three of five are a majority",
-              ko: "양쪽 다요. 다섯 중 셋은 과반수예요",
-            }
-          if: { all: [{ fact: off, above: 2 }, { fact: on, above: 2 }] }
+        - text: { en: "Yes, three are a majority", ko: "네, 셋이면 과반수예요" }
+          if: { moment: told }
           because:
-            en: A majority is needed, but in B it is not enough. The entry must also be of the leader's own term.
-            ko: 과반수는 필요하지만 B에서는 충분하지 않아요. 항목이 리더 자신의 임기여야 해요.
-        - text: { en: "Only in A, without the rule", ko: "규칙이 없는 A에서만" }
-          if: { fact: off, above: 2 }
+            en: That is enough only for entries of the leader's own term.
+            ko: 그것은 리더 자기 임기의 항목일 때만 충분해요.
+        - text: { en: Not yet, ko: 아직 못 받아요 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
-        - text: { en: "Only in B, with the rule", ko: "규칙이 있는 B에서만" }
-          if: { fact: on, above: 2 }
-          because:
-            en: The rule only ever holds a commit back.
-            ko: 규칙은 커밋을 늦출 뿐이에요.
-        - text:
-            {
-              en: "In neither: the entry is too old",
-              ko: "어디서도 안 해요. 너무 오래된 항목이에요",
-            }
-          because:
-            en: In A nothing looks at the entry's term; there three copies suffice.
-            ko: A에서는 항목의 임기를 보지 않으니 사본 셋이면 돼요.
-      explain:
-        en: "In A the commit index is {off}, in B {on}. By the rule e1 counts copies only for entries of its own term; older ones are committed along with those."
-        ko: "커밋 인덱스는 A에서 {off}, B에서 {on:이에요/예요}. 규칙이 있으면 e1은 자기 임기의 항목만 세고, 옛 항목은 그것과 함께 커밋해요."
-  - stop: { moment: counted, plus: 15ms }
-    focus: [etcd/e2]
+            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+  - stop: { moment: cut, plus: 150ms }
+    answers: true
+    fly: [{ type: AppResp, from: e3, first: 1 }]
     facts:
-      wait: { branch: A, between: [write, told] }
-      ok: { branch: A, path: clients.c1.last.text, at: { moment: counted, plus: 15ms } }
-    say:
-      en: "In A the client hears {ok}, {wait} after it asked. In B it still waits, until e1's entry of term 4 stands on three members too. It does not get that far."
-      ko: "A의 클라이언트는 {wait} 만에 {ok:을/를} 받아요. B에서는 e1의 임기 4 항목도 셋이 가질 때까지 기다려요. 거기까지는 가지 못해요."
-    noteRef: E6
-  - stop: { moment: restart-d }
-    focus: [etcd/e3, etcd/e4, etcd/e5]
-    say:
-      en: e1 and e2 stop, two of five, as many as Raft survives. e5 is back. e3 holds x=1; e4 holds neither write; e5 has y=1.
-      ko: e1과 e2가 멈춰요. 다섯 중 둘은 Raft가 견디는 수예요. e5가 돌아왔어요. e3은 x=1을, e5는 y=1을 가졌고, e4는 둘 다 없어요.
+      old: { path: etcd.members.e1.term, at: { moment: stored } }
+      now: { path: etcd.members.e1.term, at: { moment: copied } }
+    clauses:
+      - en: "Not yet: x=1 is of term {old}, and e1 leads term {now}."
+        ko: "아직이에요. x=1은 임기 {old}, e1은 임기 {now:이에요/예요}."
+      - en: "The rule: old entries are not counted."
+        ko: 옛 임기의 항목은 세지 않는 것이 규칙이에요.
+        when: { moment: cut }
+    noteRef: E5
+  - stop: { moment: back, plus: 10ms }
+    clauses:
+      - { en: e1 and e2 stop., ko: e1과 e2가 멈춰요., when: { moment: crash-c, plus: 1ms } }
+      - { en: e5 is back., ko: e5가 돌아와요., when: { moment: back } }
     ask:
       kind: entity
-      question:
-        en: Three are left, and all three votes are needed. Who can win?
-        ko: 셋이 남았고 세 표가 모두 필요해요. 누가 이길 수 있을까요?
-      answer: { memberOf: leads-five }
-      reveal: { moment: leads-five }
-      facts:
-        id: { memberOf: leads-five }
-      explain:
-        en: "{id}. Voters compare the term of the last entry first: e5's is 3, e3's is 2. By that measure x=1 is the older history, and its holder may not lead."
-        ko: "{id:이에요/예요}. 투표자는 마지막 항목의 임기를 먼저 비교해요. e5는 3, e3은 2예요. 그래서 x=1을 가진 쪽이 더 옛 로그이고, 이길 수 없어요."
-  - stop: { moment: leads-five }
-    focus: [etcd/e5]
-    facts:
-      broken: { branch: A, path: raft.broken.0, at: { moment: leads-five } }
-      safe: { branch: B, path: raft.violations, at: { moment: leads-five } }
-    say:
-      en: "e5 leads term 5 without x=1. In A that breaks a promise, and the lamp lights: {broken}. In B the same election breaks {safe} of them: nothing had been promised."
-      ko: "e5가 x=1 없이 임기 5의 리더가 돼요. A에서는 약속이 깨져 램프가 켜져요: {broken}. B에서는 같은 선거인데 깨진 약속이 {safe}개예요. 약속한 것이 없으니까요."
+      at: members
+      question: { en: Who can get all three votes?, ko: 세 표를 다 얻을 수 있는 멤버는요? }
+      answer: { memberOf: leads-d }
+      reveal: { moment: leads-d }
+      because:
+        en: Nobody votes for a log that ends in an older term than its own.
+        ko: 자기 로그보다 옛 임기로 끝나는 로그에는 표를 주지 않아요.
+  - stop: { moment: settled }
+    answers: true
+    fly:
+      [
+        { type: App, from: e5, to: e3, label: y=1, first: 1 },
+        { type: App, from: e5, to: e4, label: y=1, first: 1 },
+      ]
+    clauses:
+      - en: "e5: its entry has the newest term."
+        ko: 항목의 임기가 가장 새로운 e5예요.
+        when: { moment: leads-d }
+      - en: It overwrites x=1. Nobody had heard “ok”.
+        ko: x=1을 덮어써요. “ok”를 받은 쪽은 없었어요.
+        when: { moment: struck }
     noteRef: E5
-  - stop: { moment: looked }
-    focus: [etcd/e3, etcd/e5]
-    facts:
-      ago: { branch: A, between: [told, looked] }
-    say:
-      en: "e3's x=1 is struck out. A linearizable read of x finds nothing. In A a client was told `OK` {ago} ago, and its write is gone. In B nobody was."
-      ko: "e3의 x=1이 지워졌어요. 선형화 가능한 읽기로 x를 물어도 아무것도 없어요. A의 클라이언트는 {ago} 전에 `OK`를 받았는데 쓰기가 사라졌어요. B에서는 아무도 받지 않았어요."
-    noteRef: E6
-  - stop: 6500ms
-    facts:
-      heard: { branch: B, path: clients.c1.last.text, at: 6500ms }
-    say:
-      en: "In B the client heard {heard}: it does not know, but nobody has lied to it. One line of code divides the two: count only entries of your own term."
-      ko: "B의 클라이언트가 받은 것은 {heard:이에요/예요}. 결과는 모르지만 거짓 응답은 아니에요. 둘을 가르는 것은 코드 한 줄, 자기 임기의 항목만 세라는 규칙이에요."
+  - from: { moment: copied-2, plus: -3ms }
+    stop: { moment: told-2 }
+    fly:
+      - { type: App, from: e1, to: e3, label: x=2, first: 1 }
+      - { type: AppResp, from: e3, first: 1 }
+      - { type: Response, to: writer }
+    clauses:
+      - en: "The same story with x=2, without the rule."
+        ko: 이번에는 규칙을 끄고 x=2로 똑같이 해요.
+      - en: "e1 counts three copies: “ok”."
+        ko: e1이 사본 셋을 세자 “ok”가 나가요.
+        when: { moment: told-2 }
     noteRef: E5
+  - stop: { moment: settled-2 }
+    through: [{ moment: crash-c-2, plus: 1ms }, { moment: back-2 }]
+    fly:
+      [
+        { type: App, from: e5, to: e3, label: y=2, first: 1 },
+        { type: App, from: e5, to: e4, label: y=2, first: 1 },
+      ]
+    clauses:
+      - en: "Again e5 wins, and overwrites x=2."
+        ko: 또 e5가 이겨서 x=2를 덮어써요.
+        when: { moment: struck-2 }
+      - en: This time an “ok” is lost.
+        ko: 이번에는 “ok”를 받은 쓰기가 사라졌어요.
+        when: { moment: settled-2 }
+    noteRef: E5
+closing:
+  takeaway:
+    en: A leader counts copies only for entries of its own term.
+    ko: 리더는 자기 임기의 항목만 사본을 세어 커밋해요.
+  note: E5
+  card:
+    en: Older entries are committed along with a new one. etcd has no switch for this rule of Raft.
+    ko: 옛 항목은 새 항목과 함께 커밋돼요. 실제 etcd에서는 Raft의 이 규칙을 끌 수 없어요.
+  challenge:
+    en: Go back to the first time, and heal the network when e1 returns. Does x=1 get its “ok”?
+    ko: 첫 번째 이야기로 돌아가 e1이 돌아올 때 네트워크를 이어 보세요. x=1은 “ok”를 받을까요?
+  because:
+    en: Yes. A new leader adds an empty entry of its own term. Once three have that, x=1 is committed with it.
+    ko: 네. 새 리더는 자기 임기의 빈 항목을 덧붙여요. 그것을 셋이 가지면 x=1도 함께 커밋돼요.
+  deeds:
+    - label: { en: Go back and heal the network, ko: 돌아가서 네트워크 잇기 }
+      at: 1500ms
+      after: 260ms
+      rests: true
+      actions: [{ do: heal }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

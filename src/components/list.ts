@@ -23,7 +23,7 @@ import type { JobsView } from './controllers/views/jobScenery';
 import type { ManagersView, QueueView } from './controllers/views/laneViews';
 import type { NamespaceView } from './controllers/views/serviceViews';
 import type { VigilView } from './controllers/views/vigil';
-import type { RevisionsView } from './etcd/browse';
+import type { LeasesView, RevisionsView } from './etcd/browse';
 import { etcdNames } from './etcd/names';
 import { etcdSeen } from './etcd/observe';
 import type { ElectionView, LampView, MemberView } from './etcd/types';
@@ -316,6 +316,7 @@ export type ViewObject =
   | LampView
   | LaneView
   | ElectionView
+  | LeasesView
   | RevisionsView
   | ReaderView
   | ObjectView

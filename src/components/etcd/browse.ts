@@ -153,6 +153,16 @@ export interface RevisionsView extends Pick<EtcdView, 'newest' | 'writes' | 'wat
   readonly events: readonly (number | null)[];
 }
 
+/** Leases as a lesson's picture needs them. */
+export interface LeasesView {
+  readonly kind: 'leases';
+  readonly id: string;
+  /** What each member knows, by its short name. */
+  readonly held: Readonly<Record<string, readonly LeaseView[]>>;
+  /** Clients whose processes have ended, as entities. */
+  readonly quit: readonly string[];
+}
+
 /** One key with all its versions that a member still has. */
 export interface KeyAnswer {
   /** As it was at the revision that was asked for; null = it did not exist. */

@@ -9,40 +9,40 @@ import type { ElectionView } from './types';
  * voted for it. null = nobody has asked so far.
  */
 export function newestElection({ history, world, step }: Moment): ElectionView | null {
-  const asked = newestCandidacy(history, step);
-  const member = asked === null ? null : memberIn(world, asked.candidate);
-  if (asked === null || member === null) return null;
-  const { candidate, term } = asked;
-  const votes = new Set<string>();
-  let isWon = false;
-  for (let id = asked.event; id < step; id += 1) {
-    const event = history.event(id);
-    if (event === undefined) break;
-    const from = voterIn(event, candidate, term);
-    if (from !== null) votes.add(from);
-    isWon ||= hasRole(event, 'leader', candidate);
-  }
+  const stood = newestCandidacies(history, step);
+  const newest = stood.at(-1);
+  const member = newest === undefined ? null : memberIn(world, newest.name);
+  if (newest === undefined || member === null) return null;
+  const candidates = stood.map(({ name, term, since }) => {
+    const votes = new Set<string>();
+    let isWon = false;
+    for (let id = since; id < step; id += 1) {
+      const event = history.event(id);
+      if (event === undefined) break;
+      const from = voterIn(event, name, term);
+      if (from !== null) votes.add(from);
+      isWon ||= hasRole(event, 'leader', name);
+    }
+    return { name, votes: [...votes], isWon };
+  });
   const places = voterIds(member.raft.config).length;
-  return {
-    kind: 'election',
-    id: 'election',
-    candidate,
-    term,
-    places,
-    needed: majority(places),
-    votes: [...votes],
-    isWon,
-  };
+  const { term } = newest;
+  return { kind: 'election', id: 'election', term, places, needed: majority(places), candidates };
 }
 
-function newestCandidacy(history: Past, step: number) {
-  for (let event = step - 1; event >= 0; event -= 1) {
+/** The newest, and before it those of the same term. */
+function newestCandidacies(history: Past, step: number) {
+  const stood: { name: string; term: number; since: number }[] = [];
+  for (let since = step - 1; since >= 0; since -= 1) {
     const note = history
-      .event(event)
+      .event(since)
       ?.notes.find(({ reason, data }) => reason === 'role' && data.to === 'candidate');
-    if (note !== undefined) return { event, candidate: note.about, term: Number(note.data.term) };
+    if (note === undefined) continue;
+    const term = Number(note.data.term);
+    if (term !== (stood[0]?.term ?? term)) break;
+    stood.unshift({ name: note.about, term, since });
   }
-  return null;
+  return stood;
 }
 
 function hasRole({ notes }: SimEvent, role: string, member: string): boolean {

@@ -6,6 +6,7 @@ import {
   type EtcdView,
   firstToShow,
   type KeyAnswer,
+  type LeasesView,
   membersSeen,
   newestRevision,
   type RevisionsView,
@@ -45,9 +46,13 @@ export const answers = {
   explainEvent,
   nameOf: nameOfMessage,
   eventOf: eventOfEntry,
-  scenery(moment) {
+  scenery(moment, { figure }) {
     const election = newestElection(moment);
-    const found = [election, revisionsAt(moment)].filter((one) => one !== null);
+    const found = [
+      election,
+      revisionsAt(moment),
+      figure === 'ring' ? leasesAt(moment) : null,
+    ].filter((one) => one !== null);
     return found.map((one) => [one.id, one]);
   },
   actor: memberActor,
@@ -120,6 +125,23 @@ function revisionsAt({ history, world, step }: Moment): RevisionsView | null {
     lastNoted(history, step, 'stored', store.name, ({ data }) => data.revision === revision),
   );
   return { kind: 'revisions', id: 'revisions', newest, writes, events, watches, store };
+}
+
+const quitsIn = runIndex(
+  (): SimEvent[] => [],
+  (quits, event) => {
+    if ((event.body as { type?: string } | null)?.type === 'QUIT') quits.push(event);
+  },
+);
+
+function leasesAt({ history, world, step }: Moment): LeasesView {
+  const members = membersSeen(world);
+  return {
+    kind: 'leases',
+    id: 'leases',
+    held: Object.fromEntries(members.map((one) => [one.config.name, viewLeases(one, members)])),
+    quit: quitsIn(history).flatMap(({ id, to }) => (id < step ? [to] : [])),
+  };
 }
 
 function pastOf(history: Past, step: number): Parameters<typeof viewWatches>[2] {

@@ -538,15 +538,17 @@ export interface MemberView {
 export interface ElectionView {
   readonly kind: 'election';
   readonly id: string;
-  /** Short name. */
-  readonly candidate: string;
   readonly term: number;
   /** How many have a vote, and how many votes make a leader. */
   readonly places: number;
   readonly needed: number;
-  /** Short names of those who have voted for the candidate, in the order in which it heard them. */
-  readonly votes: readonly string[];
-  readonly isWon: boolean;
+  /** In the order in which they stood. */
+  readonly candidates: readonly {
+    /** Short names: its own, and of those who have voted for it, in the order in which it heard them. */
+    readonly name: string;
+    readonly votes: readonly string[];
+    readonly isWon: boolean;
+  }[];
 }
 
 /** The invariant lamp: dark while `violations` is empty. */

@@ -59,6 +59,7 @@ function stageAt(id: string, step: number, where = DESK, lang: 'en' | 'ko' = 'en
     now: shot.at,
     show: new Set(scenario.lesson[step - 1]?.scene?.show),
     landed: shot.landed,
+    titles: scenario.titles,
     asked: '',
     texts: texts[lang],
     still: false,
@@ -67,7 +68,7 @@ function stageAt(id: string, step: number, where = DESK, lang: 'en' | 'ko' = 'en
 }
 
 describe('the row of votes', () => {
-  const votesAt = (step: number) => stageAt('first-election', step).stage.votes;
+  const votesAt = (step: number) => stageAt('first-election', step).stage.votes[0];
   const taken = (step: number) =>
     votesAt(step)?.places.filter(({ state }) => state === 'taken').length;
 

@@ -6,7 +6,7 @@ import { Drawing } from '../../../ui/Drawing';
 import { attrs, layer } from '../../../ui/svg';
 import type { FigureProps, NumbersOf } from '../../panel';
 import { appearanceOf } from '../memberWords';
-import { type CopiesMarks, drawFiles, withCopies, withShortKeys } from './copies';
+import { drawFiles, withCopies, withShortKeys } from './copies';
 import { drawRing } from './drawRing';
 import { ringLook } from './RaftPanel';
 import { texts as allTexts } from './raftTexts';
@@ -14,6 +14,7 @@ import { lookWord } from './ringMembers';
 import { LARGE } from './stageClients';
 import { drawDisks } from './stageDisks';
 import { layoutStage } from './stageLayout';
+import { drawLease, type LeaseMarks, withLease } from './stageLease';
 import { readWorld } from './world';
 
 /** The ring as a lesson's picture. */
@@ -26,27 +27,27 @@ export default function RingFigure(props: FigureProps) {
     const whole = readWorld(instant.objects, (id) => titles[id]?.[lang]);
     return show.has('copies') ? withShortKeys(whole, size.width / (isLarge ? LARGE : 1)) : whole;
   }, [instant.objects, show, size.width, isLarge, titles, lang]);
-  const marks = useMemo(
-    () =>
-      withCopies(
-        layoutStage({
-          world,
-          now: instant.at,
-          size,
-          room,
-          show,
-          landed,
-          asked,
-          texts,
-          still,
-          selection,
-          isLarge,
-        }),
-        world.clients,
-        show,
-      ),
-    [world, instant.at, size, room, show, landed, asked, texts, still, selection, isLarge],
-  );
+  const leases = instant.objects.get('leases');
+  const now = instant.at;
+  const marks = useMemo(() => {
+    const input = { world, now, size, room, show, landed, asked, texts, still, selection, isLarge };
+    const ring = withCopies(layoutStage({ ...input, titles }), world.clients, show);
+    return show.has('leases') && leases?.kind === 'leases' ? withLease(ring, leases, input) : ring;
+  }, [
+    world,
+    now,
+    size,
+    room,
+    show,
+    landed,
+    asked,
+    texts,
+    still,
+    selection,
+    isLarge,
+    titles,
+    leases,
+  ]);
   return (
     <div className={`raft raft-stage${isLarge ? ' large' : ''}`}>
       <Drawing
@@ -75,7 +76,10 @@ export const numbersOf: NumbersOf = ({ instant, lang }) => {
   };
 };
 
-function drawStage(svg: SVGSVGElement, marks: CopiesMarks): void {
+function drawStage(svg: SVGSVGElement, marks: LeaseMarks): void {
+  // Its threads end under the keys.
+  for (const name of ['ground', 'fence', 'links']) layer(select(svg), name);
+  drawLease(layer(select(svg), 'lease').call(attrs, { 'data-layer': 'leases' }), marks.lease);
   drawRing(svg, marks);
   drawDisks(layer(select(svg), 'disks').call(attrs, { 'data-layer': 'disks' }), marks.stage.disks);
   drawFiles(layer(select(svg), 'files').call(attrs, { 'data-layer': 'file' }), marks.files);

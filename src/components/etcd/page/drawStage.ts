@@ -14,6 +14,7 @@ export function drawBoxes(root: Layer, boxes: readonly BoxMark[]): void {
     .join((enter) => {
       const group = enter.append('g').attr('class', 'box').attr('tabindex', -1);
       group.append('rect').attr('class', 'body').attr('rx', 4);
+      group.append('path').attr('class', 'dead');
       group.append('text').attr('class', 'name');
       return group;
     })
@@ -29,6 +30,12 @@ export function drawBoxes(root: Layer, boxes: readonly BoxMark[]): void {
     y: ({ y, height }) => y - height / 2,
     width: ({ width }) => width,
     height: ({ height }) => height,
+  });
+  groups.select('.dead').call(attrs, {
+    d: ({ x, y, width, height, isDead }) =>
+      isDead
+        ? `M${x - width / 2} ${y - height / 2}l${width} ${height}m0 ${-height}l${-width} ${height}`
+        : null,
   });
   groups
     .select('.name')
@@ -77,10 +84,10 @@ export function drawValues(groups: Selection<SVGGElement, MemberMark, BaseType, 
     .call(say, ({ text }) => text);
 }
 
-export function drawVotes(root: Layer, votes: VotesMark | null): void {
+export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
   const row = root
     .selectAll<SVGGElement, VotesMark>('g.row')
-    .data(votes === null ? [] : [votes])
+    .data(votes)
     .join((enter) => {
       const group = enter.append('g').attr('class', 'row');
       group.append('text').attr('class', 'title');
@@ -92,7 +99,7 @@ export function drawVotes(root: Layer, votes: VotesMark | null): void {
     .select('.title')
     .call(attrs, {
       x: ({ x, half }) => x - half,
-      y: ({ y, half }) => y - half - (half < 20 ? 12 : 30),
+      y: ({ y, half }) => y - half - (half < 16 ? 12 : 30),
     })
     .call(say, ({ title }) => title);
   row.select('.need').call(attrs, {

@@ -61,6 +61,15 @@ export interface RaftTexts {
     /** What a client's error text says in plain words; null = it says so itself. */
     readonly means: (text: string) => string | null;
     readonly silence: string;
+    /** What messages say. */
+    readonly no: string;
+    readonly newest: string;
+    readonly could: string;
+    readonly saved: string;
+    readonly committed: string;
+    readonly renew: string;
+    readonly lease: string;
+    readonly rule: (rule: 'preVote' | 'ownTermCommit', isOn: boolean) => string;
     /** The numbers behind the picture, and their columns. */
     readonly known: string;
     readonly numbers: readonly string[];
@@ -152,6 +161,15 @@ const en: RaftTexts = {
     after: (time) => `after ${time}`,
     means: (text) => (NO_ANSWER.has(text) ? 'its words for: no answer in time' : null),
     silence: 'timed out',
+    no: 'no',
+    newest: 'newest?',
+    could: 'could I?',
+    saved: 'saved',
+    committed: 'committed',
+    renew: 'renew',
+    lease: 'lease',
+    rule: (rule, isOn) =>
+      `${isOn ? 'with' : 'without'} ${rule === 'preVote' ? 'pre-vote' : 'the rule'}`,
     known: 'What each member knows',
     numbers: ['member', 'role', 'term', 'last index', 'commit index'],
   },
@@ -229,6 +247,14 @@ const ko: RaftTexts = {
     after: (time) => `${time} 뒤`,
     means: (text) => (NO_ANSWER.has(text) ? '제때 답이 없었다는 뜻이에요' : null),
     silence: '시간 초과',
+    no: '거절',
+    newest: '최신?',
+    could: '될까요?',
+    saved: '저장함',
+    committed: '커밋됨',
+    renew: '갱신',
+    lease: '리스',
+    rule: (rule, isOn) => `${rule === 'preVote' ? '사전 투표' : '규칙'} ${isOn ? '켜짐' : '꺼짐'}`,
     known: '멤버마다 아는 것',
     numbers: ['멤버', '역할', '임기', '마지막 인덱스', '커밋 인덱스'],
   },

@@ -136,7 +136,7 @@ export function layoutRevisions(input: RevisionInput): RevisionMarks {
       clients: [],
       stage: {
         boxes: rows.map((row, i) => boxOf(row, i, plan, input)),
-        votes: null,
+        votes: [],
         disks: [],
         voters: null,
         counts: [],

@@ -14,6 +14,8 @@ export interface BoxMark extends Point {
   /** What it has heard, verbatim, what that means, and after how long. */
   readonly words: readonly Line[];
   readonly outcome: ClientView['operations'][number]['outcome'];
+  /** Its process has ended. */
+  readonly isDead?: boolean;
 }
 interface Line extends Point {
   readonly text: string;
@@ -316,8 +318,8 @@ function broken(said: Said): Said[] {
   return lines.map((text) => ({ ...said, text }));
 }
 
-/** Korean letters are wider. */
-function widthOf(text: string): number {
+/** Of small letters, in pixels; Korean ones are wider. */
+export function widthOf(text: string): number {
   return [...text].reduce((sum, letter) => sum + (letter > '\u1100' ? 12.9 : MONO), 0);
 }
 

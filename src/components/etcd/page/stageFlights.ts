@@ -1,7 +1,7 @@
 import type { FlightView } from '../../network/types';
 import { crossing, type FlightMark, shapeOf } from './flights';
 import { along, type CutLine, type Point, round, type Way } from './ringGeometry';
-import type { BoxMark } from './stageClients';
+import { type BoxMark, widthOf } from './stageClients';
 
 /**
  * Messages of a lesson. What flies has the shape of the place that it fills: an empty vote goes out and comes back
@@ -21,15 +21,15 @@ export interface Carriage {
   /** A term, where the lesson is about terms; else null. */
   readonly termOf: (flight: FlightView) => string | null;
   readonly ok: string;
-  /** Width of a letter on a message, where it is not the usual one. */
-  readonly letter?: number;
+  /** So much larger than usual are letters on a message. */
+  readonly scale?: number;
+  /** Words for a message that comes before the usual ones; null = those. */
+  readonly adds?: (flight: FlightView) => string | null;
   /** What is written on a message, where the picture has words of its own. */
   readonly says?: (flight: FlightView) => string | null;
   /** Without motion words stand at this share of the way; where it is not given, in the middle. */
   readonly writtenAt?: (flight: FlightView) => number;
 }
-
-const MONO = 8.45;
 
 export function layoutCarried(flights: readonly FlightView[], carriage: Carriage, now: number) {
   return flights.flatMap((flight) => {
@@ -85,7 +85,7 @@ export function edgeOf(end: End, toward: Point): Point {
 }
 
 function markOf(flight: FlightView, way: Way, carriage: Carriage, now: number): FlightMark {
-  const { line, trail, still, endOf, isNarrow, letter = MONO } = carriage;
+  const { line, trail, still, endOf, isNarrow, scale = 1 } = carriage;
   const { dropped, sentAt, dueAt } = flight;
   const [a, b] = [endOf(flight.from), endOf(flight.to)];
   const areMembers = a !== null && b !== null && 'r' in a && 'r' in b;
@@ -101,7 +101,7 @@ function markOf(flight: FlightView, way: Way, carriage: Carriage, now: number): 
   const travelled = dropped !== null ? stop : still ? (cutAt ?? 1) : moving;
   const at = along(way, travelled);
   const behind = along(way, still ? 0 : Math.max(0, travelled - trail / length));
-  const text = dropped === null ? carriedBy(flight, carriage) : null;
+  const text = dropped === null ? (carriage.adds?.(flight) ?? carriedBy(flight, carriage)) : null;
   // Without motion the whole way is there at once: its head is at its end, its words are in the middle.
   const written = still ? along(way, carriage.writtenAt?.(flight) ?? 0.5) : at;
   return {
@@ -116,7 +116,7 @@ function markOf(flight: FlightView, way: Way, carriage: Carriage, now: number): 
     label: text === null ? null : { x: written.x, y: written.y + 5, anchor: 'middle', text },
     event: dropped === null ? flight.cause : endingOf(flight),
     title: `${flight.type} ${flight.label}`.trim(),
-    outline: outlineOf(flight, text, { at, written, still, isNarrow, letter }),
+    outline: outlineOf(flight, text, { at, written, still, isNarrow, scale }),
     fade: { from: behind, to: at },
     isAsking: flight.type === 'Vote' || flight.type === 'PreVote',
     isOver: false,
@@ -137,16 +137,16 @@ function carriedBy(flight: FlightView, { termOf, ok, says }: Carriage): string |
 interface Spot {
   readonly at: Point & { readonly angle: number };
   readonly written: Point;
-  readonly letter: number;
+  readonly scale: number;
   readonly still: boolean;
   readonly isNarrow: boolean;
 }
 
 function outlineOf(flight: FlightView, text: string | null, spot: Spot): string {
-  const { at, written, still, isNarrow, letter } = spot;
+  const { at, written, still, isNarrow, scale } = spot;
   const head = still && flight.dropped === null ? headAt(at) : '';
   if (flight.dropped !== null) return crossAt(at, isNarrow ? 5 : 7);
-  if (text !== null) return `${head}${capsuleAt(written, text.length * letter + 22)}`;
+  if (text !== null) return `${head}${capsuleAt(written, widthOf(text) * scale + 22)}`;
   if (still) return head;
   if (flight.type.includes('Vote')) return diamondAt(at, isNarrow ? 10 : 14);
   return `M${round(at.x - 6)} ${round(at.y)}a6 6 0 1 0 12 0a6 6 0 1 0 -12 0Z`;

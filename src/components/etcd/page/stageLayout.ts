@@ -1,7 +1,7 @@
-import type { FlightView } from '../../network/types';
+import type { FlightView, LinkView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import { appearanceOf } from '../memberWords';
-import type { ElectionView, LogCell, MemberView } from '../types';
+import type { ElectionView, MemberView } from '../types';
 import type { RaftTexts } from './raftTexts';
 import {
   type CutLine,
@@ -13,10 +13,11 @@ import {
   polygonPath,
 } from './ringGeometry';
 import { type Ground, type RingMarks, straightCut } from './ringLayout';
-import { bodyOf, lookWord, type MemberMark, timerOf, type ValueMark } from './ringMembers';
+import { bodyOf, lookWord, type MemberMark, timerOf } from './ringMembers';
 import { type BoxMark, LARGE, LOW, layoutBoxes } from './stageClients';
 import { type DiskMark, diskOf } from './stageDisks';
 import { type Carriage, type End, layoutCarried, layoutLanded } from './stageFlights';
+import { valuesIn } from './stageValues';
 import { SEATS, seatsIn, type VotersMark, votersOf } from './stageVoters';
 import { type RaftWorld, sideOf, votesAmong } from './world';
 
@@ -31,7 +32,7 @@ export interface StagedRing extends RingMarks {
 /** What Explore's ring has no room for. */
 export interface StageMarks {
   readonly boxes: readonly BoxMark[];
-  readonly votes: VotesMark | null;
+  readonly votes: readonly VotesMark[];
   readonly disks: readonly DiskMark[];
   readonly voters: VotersMark | null;
   /** Who is how many: `three of five`. */
@@ -39,7 +40,7 @@ export interface StageMarks {
 }
 interface CountMark extends Point {
   readonly id: string;
-  readonly anchor: 'start' | 'middle';
+  readonly anchor: 'start' | 'middle' | 'end';
   readonly text: string;
   readonly tone: 'strong' | 'plain';
 }
@@ -53,7 +54,7 @@ export interface VotesMark extends Point {
     readonly state: 'taken' | 'next' | 'free';
     readonly name: string;
   }[];
-  /** Behind the vote that decided; null until then, for it would tell the answer. */
+  /** Behind the vote that decided; null until then, for it would tell the answer. Rivals know it. */
   readonly enough: { readonly x: number; readonly text: string } | null;
 }
 
@@ -64,6 +65,7 @@ export interface StageInput
   readonly texts: RaftTexts;
   /** On a projector values and answers are as large as names. */
   readonly isLarge?: boolean;
+  readonly titles?: FigureProps['titles'];
 }
 
 /** Where the ring stands all through a lesson. */
@@ -82,17 +84,25 @@ export function layoutStage(input: StageInput): StagedRing {
   const n = world.members.length;
   const axes = { x: radius, y: radius };
   const seats = show.has('voters') && n <= SEATS ? seatsIn(room, isNarrow) : null;
+  const placeOf = (name: string, i: number) =>
+    show.has('distances')
+      ? byDistance(onRing(centre, axes, i, n), onRing(centre, axes, 0, n), name, world)
+      : onRing(centre, axes, i, n);
   const circles = world.members.map((member, i) => ({
-    ...(seats?.[i] ?? { ...onRing(centre, axes, i, n), r }),
+    ...(seats?.[i] ?? { ...placeOf(member.name, i), r }),
     id: member.id,
   }));
   const gone = world.members.filter(({ membership }) => seats !== null && membership === 'none');
   const isShown = ({ id }: { readonly id: string }) =>
     show.has('removed') || gone.every((one) => one.id !== id);
   const ground = groundOf(world, size, centre, axes, circles);
-  const counts = show.has('majority') ? countsOf(world, circles, plan, texts) : [];
+  const counts = [
+    ...(show.has('majority') ? countsOf(world, circles, plan, texts) : []),
+    ...rulesOf(input, plan),
+  ];
+  const clients = world.clients.filter(({ id }) => !show.has('titled') || input.titles?.[id]);
   const boxes = show.has('clients')
-    ? layoutBoxes(world.clients, now, {
+    ? layoutBoxes(clients, now, {
         members: circles,
         counts,
         line: ground.line,
@@ -115,21 +125,19 @@ export function layoutStage(input: StageInput): StagedRing {
     termOf: ({ term }) =>
       !show.has('terms') ? null : isNarrow ? String(term) : texts.stage.term(term),
     ok: texts.stage.ok,
-    letter: input.isLarge ? LARGE * MONO : MONO,
+    scale: input.isLarge ? LARGE : 1,
+    adds: (flight) => saidIn(input, flight),
     // Commands and answers stand at the client.
     ...(seats !== null && { says: () => null }),
   };
-  const isCommitted = committedIn(world);
-  const written = writesIn(world);
-  const members = world.members.map((member, i) =>
-    memberMark(
-      member,
-      circles[i] ?? { ...centre, r },
-      input,
-      (cell) => (written.has(cell.label) ? isCommitted(cell) : null),
-      selection === member.id,
-    ),
-  );
+  const valuesAt = valuesIn(input, centre.y - radius + 1);
+  const members = world.members.map((member, i) => {
+    const at = circles[i] ?? { ...centre, r };
+    return {
+      ...memberMark(member, at, input, selection === member.id),
+      values: valuesAt(member, at),
+    };
+  });
   return {
     ...size,
     ground,
@@ -140,7 +148,7 @@ export function layoutStage(input: StageInput): StagedRing {
     clients: [],
     stage: {
       boxes,
-      votes: show.has('votes') ? votesOf(world.election, plan, input) : null,
+      votes: show.has('votes') ? votesOf(world.election, plan, input) : [],
       disks: show.has('disks')
         ? world.members
             .map((member, i) =>
@@ -204,15 +212,15 @@ export const PHONE = 640;
 function memberMark(
   member: MemberView,
   at: Point & { readonly r: number },
-  { now, show, texts, isLarge }: StageInput,
-  isFinal: Final,
+  { now, show, texts }: StageInput,
   selected: boolean,
-): MemberMark {
+): Omit<MemberMark, 'values'> {
   return {
     ...bodyOf(member, at, at.r),
     look: lookIn(member, show),
     term:
-      show.has('terms') && knowsLeader(member)
+      (show.has('terms') && knowsLeader(member)) ||
+      (show.has('ownTerms') && member.status === 'running')
         ? texts.stage.term(member.term)
         : show.has('leader') && appearanceOf(member) === 'leader'
           ? texts.role.leader
@@ -221,7 +229,6 @@ function memberMark(
     check: '',
     ballots: [],
     cells: [],
-    values: show.has('values') ? valuesOf(member, at, isFinal, isLarge ? LARGE * MONO : MONO) : [],
     words:
       show.has('voters') && member.membership === 'learner'
         ? [
@@ -252,62 +259,12 @@ function lookIn(member: MemberView, show: ReadonlySet<string>): MemberMark['look
   // A learner is told by its word and its place; one that has yet to start is dashed, not crossed out.
   if (show.has('voters') && member.membership === 'learner' && look !== 'paused')
     return look === 'learner' ? 'follower' : member.isEmpty ? 'precandidate' : look;
-  return look === 'precandidate' && !show.has('votes') ? 'follower' : look;
+  return look === 'precandidate' && !show.has('votes') && !show.has('preVote') ? 'follower' : look;
 }
 
 /** The number of an election counts for whoever has heard from its winner. */
 function knowsLeader({ lead, status }: MemberView): boolean {
   return lead !== null && status === 'running';
-}
-
-const MONO = 8.45;
-
-/** Whether a write is committed; null = no client has written it. */
-type Final = (cell: LogCell) => boolean | null;
-
-function writesIn({ clients }: RaftWorld): ReadonlySet<string> {
-  const labels = clients.flatMap(({ operations }) => operations.map(({ label }) => label));
-  return new Set(labels.flatMap((label) => (label.startsWith('put ') ? [label.slice(4)] : [])));
-}
-
-/** A write is final for all as soon as anybody knows it: who has restarted has to be told again. */
-function committedIn({ members }: RaftWorld): (cell: LogCell) => boolean {
-  const known = new Set(
-    members.flatMap(({ log, commit }) =>
-      log.filter(({ index }) => index <= commit).map(({ index, term }) => `${index} ${term}`),
-    ),
-  );
-  return ({ index, term }) => known.has(`${index} ${term}`);
-}
-
-/** Rows of values, one for each key, are so far apart. */
-const ROW = 26;
-
-/** Of the two newest keys the committed value, and what stands behind it and is not. */
-function valuesOf(
-  { log }: MemberView,
-  at: Point & { readonly r: number },
-  isFinal: Final,
-  letter: number,
-): ValueMark[] {
-  const written = log.filter((cell) => isFinal(cell) !== null);
-  const keyOf = ({ label }: LogCell) => label.slice(0, label.indexOf('='));
-  const keys = [...new Set(written.map(keyOf))].slice(-2);
-  return keys.flatMap((key, row) => {
-    const own = written.filter((cell) => keyOf(cell) === key);
-    const committed = own.filter((cell) => isFinal(cell) === true).slice(-1);
-    const shown = [...committed, ...own.filter((cell) => isFinal(cell) === false)].slice(-2);
-    const widths = shown.map(({ label }) => label.length * letter + 16);
-    const whole = widths.reduce((sum, width) => sum + width + 6, -6);
-    let left = at.x - whole / 2;
-    return shown.map((cell, i): ValueMark => {
-      const width = widths[i] ?? 0;
-      const x = left + width / 2;
-      left += width + 6;
-      const uncommitted = isFinal(cell) === false;
-      return { x, y: at.y - at.r - 20 - row * ROW, text: cell.label, width, uncommitted };
-    });
-  });
 }
 
 /** Thin lines only where something travels, or where a broken network still lets somebody through. */
@@ -468,36 +425,89 @@ function countsOf(
   });
 }
 
-/** Right of the ring, or under it where there is no room; so high that the options fit below. */
+/** Right of the ring, or under it where there is no room; so high that the options fit below. Rivals stand in a line. */
 function votesOf(
   election: ElectionView | null,
   { centre, radius, r, isNarrow }: Plan,
-  { room, texts, world }: StageInput,
-): VotesMark | null {
-  if (election === null) return null;
-  const { candidate, places, needed, votes, isWon } = election;
-  const member = world.members.find(({ name }) => name === candidate);
-  if (member === undefined) return null;
-  const half = isNarrow ? 14 : 20;
-  const step = isNarrow ? 44 : 56;
+  { room, texts, world, show }: StageInput,
+): VotesMark[] {
+  if (election === null) return [];
+  const { places, needed } = election;
+  const hasRivals = show.has('rivals');
+  const rows = election.candidates.slice(hasRivals ? -2 : -1);
+  const half = isNarrow ? 14 : hasRivals ? 18 : 20;
+  const step = (isNarrow ? 44 : 56) - (hasRivals ? 8 : 0);
+  const apart = (places + 1) * step;
   const right = Math.max(
     ...world.members.map((_one, i) => onRing(centre, { x: radius, y: radius }, i, places).x),
   );
-  const x = isNarrow ? centre.x - ((places - 1) * step) / 2 : right + r + 44 + half;
+  const whole = (rows.length - 1) * apart + (places - 1) * step;
+  const left = isNarrow ? centre.x - whole / 2 : right + r + 44 + half;
   const y = isNarrow
     ? centre.y + radius + r + 32
     : Math.min(centre.y - radius * 0.31, room.y + room.height - 384);
-  const word = texts.role[member.role === 'leader' ? 'leader' : 'candidate'];
-  return {
-    x,
-    y,
-    half,
-    title: `${candidate}, ${word}`,
-    places: Array.from({ length: places }, (_place, i) => ({
-      x: x + i * step,
-      state: i < votes.length ? 'taken' : i === votes.length && !isWon ? 'next' : 'free',
-      name: votes[i] ?? '',
-    })),
-    enough: isWon ? { x: x + (needed - 0.5) * step, text: texts.stage.enough } : null,
-  };
+  return rows.map(({ name, votes, isWon }, row) => {
+    const x = left + row * apart;
+    const member = world.members.find((one) => one.name === name);
+    const word = texts.role[member?.role === 'leader' ? 'leader' : 'candidate'];
+    const isOver = isWon || (hasRivals && member?.role !== 'candidate');
+    return {
+      x,
+      y,
+      half,
+      title: hasRivals && (isNarrow || member?.role === 'follower') ? name : `${name}, ${word}`,
+      places: Array.from({ length: places }, (_place, i) => ({
+        x: x + i * step,
+        state: i < votes.length ? 'taken' : i === votes.length && !isOver ? 'next' : 'free',
+        name: votes[i] ?? '',
+      })),
+      enough:
+        isWon || hasRivals ? { x: x + (needed - 0.5) * step, text: texts.stage.enough } : null,
+    };
+  });
+}
+
+/** The rules that the lesson switches, as they stand now: in a corner that members and clients leave free. */
+function rulesOf({ world, show, room, texts }: StageInput, { isNarrow }: Plan): CountMark[] {
+  return (['preVote', 'ownTermCommit'] as const)
+    .filter((rule) => show.has(rule))
+    .map((rule, i) => ({
+      id: rule,
+      x: isNarrow ? room.x + room.width : room.x,
+      y: room.y + (isNarrow ? 22 : 40) + 26 * i,
+      anchor: isNarrow ? 'end' : 'start',
+      text: texts.stage.rule(rule, world.lamp?.rules[rule] === true),
+      tone: 'strong',
+    }));
+}
+
+/** Nearer to the first member than the farthest nobody is drawn: a message needs a way. */
+const NEAREST = 0.62;
+
+/** A member's place, drawn towards the first one's if messages between the two are quicker than others. */
+function byDistance(place: Point, first: Point, name: string, world: RaftWorld): Point {
+  const links = world.network?.links.filter(({ from }) => from === world.members[0]?.name) ?? [];
+  const least = ({ latency }: LinkView) =>
+    'min' in latency ? latency.min : 'value' in latency ? latency.value : 0;
+  const own = links.find(({ to }) => to === name);
+  const share =
+    own === undefined ? 1 : Math.max(NEAREST, least(own) / Math.max(1, ...links.map(least)));
+  return { x: first.x + (place.x - first.x) * share, y: first.y + (place.y - first.y) * share };
+}
+
+/** What messages say where a layer makes that matter. */
+function saidIn({ show, texts }: StageInput, { type, label, term, reject }: FlightView) {
+  const { stage } = texts;
+  if (type === 'VoteResp' && reject) return stage.no;
+  if (type === 'ReadIndex') return stage.newest;
+  if (show.has('leases') && type === 'Request')
+    return label.startsWith('put ')
+      ? null
+      : label.includes('grant')
+        ? `${stage.lease}?`
+        : stage.renew;
+  if (show.has('preVote') && type === 'PreVote') return stage.could;
+  if (type === 'AppResp' && (show.has('logs') || show.has('entries'))) return stage.saved;
+  if (type === 'AppResp' && show.has('ownTerms')) return stage.term(term);
+  return show.has('logs') && label.startsWith('commit=') ? stage.committed : null;
 }
