@@ -34,8 +34,12 @@ export type Command =
   | 'console'
   | 'palette'
   | 'share'
+  | 'present'
+  | 'qr'
   | 'depth'
   | 'black'
+  | 'speaker'
+  | 'class'
   | 'escape'
   | 'help';
 
@@ -87,6 +91,8 @@ export type KeyText =
   | 'maximize'
   | 'palette'
   | 'share'
+  | 'present'
+  | 'qr'
   | 'depth'
   | 'escape'
   | 'help'
@@ -97,6 +103,8 @@ export type KeyText =
   | 'card'
   | 'unfold'
   | 'language'
+  | 'speaker'
+  | 'class'
   | 'black';
 
 export interface KeyRow<C extends string = Command> {
@@ -168,8 +176,12 @@ export const keyRows: readonly KeyRow[] = [
     presses: { '/': 'palette', 'ctrl+k': 'palette' },
   },
   { text: 'share', caps: ['L'], presses: { l: 'share' } },
+  { text: 'present', caps: ['P'], presses: { p: 'present' } },
+  { text: 'qr', caps: ['Q'], presses: { q: 'qr' } },
   { text: 'depth', caps: ['E'], presses: { e: 'depth' } },
   { text: 'black', caps: ['.'], presses: { '.': 'black' } },
+  { text: 'speaker', caps: ['S'], presses: { s: 'speaker' } },
+  { text: 'class', caps: ['Shift S'], presses: { 'shift+s': 'class' } },
   { text: 'escape', caps: ['Esc'], presses: { escape: 'escape' } },
   { text: 'help', caps: ['?'], presses: { '?': 'help' } },
 ];
@@ -196,7 +208,16 @@ export const lessonRows: readonly KeyRow<LessonCommand>[] = [
 ];
 
 /** What can be done on every page. */
-const ANYWHERE: ReadonlySet<Command> = new Set(['help', 'palette', 'motion', 'escape']);
+const ANYWHERE: ReadonlySet<Command> = new Set([
+  'help',
+  'palette',
+  'motion',
+  'speaker',
+  'class',
+  'present',
+  'qr',
+  'escape',
+]);
 
 /** The rows of the list that hold on every page. */
 export const everywhereRows: readonly KeyRow[] = keyRows.filter(({ presses }) =>
@@ -357,8 +378,12 @@ const groupOf: Readonly<Record<Command, KeyGroup>> = {
   motion: 'view',
   palette: 'page',
   share: 'page',
+  present: 'view',
+  qr: 'page',
   depth: 'page',
   black: 'page',
+  speaker: 'page',
+  class: 'page',
   escape: 'page',
   help: 'page',
 };
