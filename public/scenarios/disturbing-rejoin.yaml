@@ -128,7 +128,7 @@ lesson:
     ask:
       kind: choice
       at: etcd/e1
-      question: { en: Who leads once it is back?, ko: e3이 돌아오면 누가 리더일까요? }
+      question: { en: Who leads right after its return?, ko: e3이 돌아온 직후에는 누가 리더일까요? }
       reveal: { moment: deposed }
       options:
         - text: { en: "Still e1, with its majority", ko: 과반수가 있는 e1 그대로 }
@@ -164,13 +164,13 @@ lesson:
       id: { memberOf: elected }
       slow: { between: [write-2, told-2] }
     clauses:
-      - en: "All are well, yet x=2 has to wait."
-        ko: 모두 정상인데 x=2는 기다려야 해요.
+      - en: "All are well, yet x=2 must wait for a leader."
+        ko: 모두 정상인데 x=2는 리더를 기다려야 해요.
         when: { moment: write-2 }
-      - en: "{id} is elected;"
+      - en: "{id} is elected,"
         ko: "{id:이/가} 뽑히고,"
         when: { moment: elected }
-      - en: "the “ok” took {slow}."
+      - en: "and the “ok” comes after {slow}."
         ko: "{slow} 만에야 “ok”가 와요."
         when: { moment: told-2 }
     noteRef: E2
@@ -218,8 +218,8 @@ closing:
     ko: 더 높은 임기로 돌아온 멤버는 멀쩡한 리더도 물러나게 해요. 사전 투표가 이를 막아요.
   note: E5
   card:
-    en: "Pre-vote is an addition to Raft. etcd has it on since version `3.5`."
-    ko: "사전 투표는 Raft에 덧붙인 규칙이에요. etcd는 `3.5`부터 기본으로 켜요."
+    en: "Pre-vote is an addition to Raft. Today etcd has it on by default."
+    ko: "사전 투표는 Raft에 덧붙인 규칙이에요. 요즘 etcd에는 기본으로 켜져 있어요."
   challenge:
     en: Stop the leader. Does pre-vote also prevent an election that is needed?
     ko: 리더를 멈춰 보세요. 사전 투표는 꼭 필요한 선거도 막을까요?

@@ -13,7 +13,7 @@ metadata:
 seed: 42
 until: 7s
 rate: 0.25
-panels: [raft, network]
+panels: [raft]
 cluster:
   etcd:
     # The paper's Raft knows neither pre-vote nor the quorum check.
@@ -142,10 +142,10 @@ lesson:
   - stop: 500ms
     show: [members, ownTerms, ownTermCommit]
     clauses:
-      - en: "Here an “ok” will get lost, as in the Raft paper."
-        ko: Raft 논문에서처럼 “ok”를 받은 쓰기가 사라질 거예요.
+      - en: "Here an “ok” will get lost."
+        ko: 여기서는 “ok”를 받은 쓰기가 사라져요.
       - en: One rule prevents that. First we leave it on.
-        ko: 이를 막는 규칙이 하나 있어요. 먼저 켜 두고 봐요.
+        ko: 이를 막는 규칙을 먼저 켜 두고 봐요.
     noteRef: E5
   - from: { moment: write }
     stop: { moment: stored, plus: 20ms }
@@ -155,19 +155,19 @@ lesson:
       - en: Behind a cut only e1 and e2 get x=1.
         ko: 네트워크가 끊겨 x=1은 e1과 e2만 받아요.
         when: { moment: stored }
-      - en: An entry of the log keeps its term.
+      - en: The log notes the term with each entry.
         ko: 로그의 항목에는 임기가 함께 적혀요.
         when: { moment: stored }
     noteRef: E5
-  - stop: { moment: crash-b }
+  - stop: { moment: crash-b, plus: 1ms }
     lasts: 3500ms
     through: [{ moment: leads-b }]
     clauses:
-      - { en: e1 stops., ko: e1이 멈춰요., when: { moment: crash-a } }
+      - { en: e1 stops., ko: e1이 멈춰요., when: { moment: crash-a, plus: 1ms } }
       - en: "e5 is elected, notes y=1 all alone,"
         ko: "e5가 리더가 되어 y=1을 혼자만 적고,"
         when: { moment: noted }
-      - { en: and stops too., ko: 역시 멈춰요., when: { moment: crash-b } }
+      - { en: and stops too., ko: 역시 멈춰요., when: { moment: crash-b, plus: 1ms } }
     noteRef: E5
   - stop: { moment: copied }
     fly: [{ type: App, from: e1, to: e3, label: x=1, first: 1 }]
@@ -197,9 +197,9 @@ lesson:
       now: { path: etcd.members.e1.term, at: { moment: copied } }
     clauses:
       - en: "Not yet: x=1 is of term {old}, and e1 leads term {now}."
-        ko: "아직이에요. x=1은 임기 {old}, e1은 임기 {now:이에요/예요}."
-      - en: "The rule: old entries are not counted."
-        ko: 옛 임기의 항목은 세지 않는 것이 규칙이에요.
+        ko: "아직이에요. x=1은 임기 {old}, 지금은 임기 {now:이에요/예요}."
+      - en: "The rule: copies of an older term do not count."
+        ko: 옛 임기의 사본은 세지 않는 것이 규칙이에요.
         when: { moment: cut }
     noteRef: E5
   - stop: { moment: back, plus: 10ms }
@@ -207,14 +207,23 @@ lesson:
       - { en: e1 and e2 stop., ko: e1과 e2가 멈춰요., when: { moment: crash-c, plus: 1ms } }
       - { en: e5 is back., ko: e5가 돌아와요., when: { moment: back } }
     ask:
-      kind: entity
+      kind: choice
       at: members
-      question: { en: Who can get all three votes?, ko: 세 표를 다 얻을 수 있는 멤버는요? }
-      answer: { memberOf: leads-d }
+      question: { en: Who can get all three votes?, ko: 누가 세 표를 다 얻을 수 있을까요? }
       reveal: { moment: leads-d }
-      because:
-        en: Nobody votes for a log that ends in an older term than its own.
-        ko: 자기 로그보다 옛 임기로 끝나는 로그에는 표를 주지 않아요.
+      options:
+        - text: { en: "e3, with the majority's x=1", ko: 과반수의 x=1을 가진 e3 }
+          if: { path: etcd.members.e3.role, equals: leader }
+          because:
+            en: e5 votes for no log that ends in an older term than its own.
+            ko: e5는 자기보다 옛 임기로 끝나는 로그에 표를 주지 않아요.
+        - text: { en: "e5, with its lonely y=1", ko: y=1을 혼자 가진 e5 }
+          if: { path: etcd.members.e5.role, equals: leader }
+          because: { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+        - text: { en: Nobody, ko: 아무도 못 얻어요 }
+          because:
+            en: Logs need not be equal. The candidate's must be no older.
+            ko: 로그가 같을 필요는 없어요. 후보의 로그가 더 낡지만 않으면 돼요.
   - stop: { moment: settled }
     answers: true
     fly:

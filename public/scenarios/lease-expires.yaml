@@ -4,9 +4,9 @@ metadata:
   name: lease-expires
   title: { en: Keys that go by themselves, ko: 스스로 사라지는 키 }
   summary:
-    en: A service dies without a word. Its key goes when its lease runs out.
-    ko: 서비스가 말없이 죽어요. 키는 리스가 끝날 때 사라져요.
-  question: { en: Who removes the key of a dead service?, ko: 죽은 서비스의 키는 누가 지울까요? }
+    en: An app dies without a word. Its key goes when its lease runs out.
+    ko: 앱이 말없이 죽어요. 키는 리스가 끝날 때 사라져요.
+  question: { en: Who removes the key of a dead app?, ko: 죽은 앱의 키는 누가 지울까요? }
   topic: etcd
   level: 3
   minutes: 4
@@ -21,7 +21,7 @@ cluster:
     latency: { min: 10ms, max: 15ms }
     clientLatency: 2ms
   clients:
-    - { name: web, title: { en: service, ko: 서비스 } }
+    - { name: web, title: { en: app, ko: 앱 } }
 timeline:
   # Whoever wins the first election hands over to e1, so that the lesson is the same for every seed.
   - { when: { leader: { members: any, known: majority } }, name: hand-over, do: transfer, to: e1 }
@@ -70,8 +70,8 @@ lesson:
     fly: [{ type: Request }]
     facts: { ttl: { path: etcd.members.e1.leases.7b.ttl, at: { moment: granted } } }
     clauses:
-      - en: A service wants to be listed only while it lives.
-        ko: 살아 있는 동안만 목록에 있고 싶은 서비스예요.
+      - en: An app wants its address known only while it lives.
+        ko: 앱이 살아 있는 동안만 자기 주소를 알리려고 해요.
       - en: "It gets a lease: {ttl} seconds."
         ko: "{ttl}초짜리 리스를 받아요."
         when: { moment: granted }
@@ -80,7 +80,11 @@ lesson:
     stop: { moment: stored, plus: 30ms }
     fly: [{ type: Request }, { type: App, from: e1, first: 2 }]
     clauses:
-      - { en: "It writes its key, `/web`,", ko: "자기 키 `/web`을 쓰고,", when: { moment: write } }
+      - {
+          en: "It writes the address under the key `/web`,",
+          ko: "주소를 `/web` 키에 쓰고,",
+          when: { moment: write },
+        }
       - { en: and ties it to the lease., ko: 리스에 묶어요., when: { moment: stored } }
     noteRef: E6
   - stop: { moment: renewed-again, plus: 1ms }
@@ -88,16 +92,12 @@ lesson:
     wait: 1200ms
     clauses:
       - { en: The lease runs down., ko: 리스의 시간이 줄어요. }
-      - en: The service renews it in time, again and again.
-        ko: 서비스는 끝나기 전에 거듭 갱신해요.
+      - en: The app renews it in time, again and again.
+        ko: 앱은 끝나기 전에 거듭 갱신해요.
         when: { moment: renewed }
   - stop: { moment: dies, plus: 10ms }
     clauses:
-      - {
-          en: The service dies without a word.,
-          ko: 서비스가 말없이 죽어요.,
-          when: { moment: dies },
-        }
+      - { en: The app dies without a word., ko: 앱이 말없이 죽어요., when: { moment: dies } }
     ask:
       kind: choice
       at: client/web
@@ -130,8 +130,8 @@ lesson:
   - stop: { moment: gone, plus: 60ms }
     facts: { wait: { between: [dies, gone] } }
     clauses:
-      - en: "For {wait} the key named a dead service."
-        ko: "{wait} 동안은 죽은 서비스의 키가 남아 있었어요."
+      - en: "For {wait} the key led to a dead app."
+        ko: "{wait} 동안은 죽은 앱의 주소가 남아 있었어요."
       - en: But nobody had to clean up.
         ko: 그래도 누가 치울 필요는 없었어요.
     noteRef: E6
@@ -144,8 +144,8 @@ closing:
     en: Kubernetes ties its events to such leases. After an hour they are gone.
     ko: 쿠버네티스는 이벤트를 이런 리스에 묶어요. 그래서 한 시간 뒤에 사라져요.
   challenge:
-    en: Only e1 counts the time. Stop it after the service has died. When does the key go?
-    ko: 시간은 e1만 세요. 서비스가 죽은 뒤에 e1을 멈춰 보세요. 키는 언제 사라질까요?
+    en: Only e1 counts the time. Stop it after the app has died. When does the key go?
+    ko: 시간은 e1만 세요. 앱이 죽은 뒤에 e1을 멈춰 보세요. 키는 언제 사라질까요?
   because:
     en: Later. Whoever takes over from e1 does not know how much was left, and counts from the start.
     ko: 더 늦게 사라져요. e1을 이어받은 멤버는 얼마가 남았는지 몰라서 처음부터 다시 세요.

@@ -108,7 +108,7 @@ lesson:
         ko: 이번 임기에는 끝내 리더가 없어요.
         when: { moment: nobody }
     noteRef: E5
-  - stop: { moment: retry }
+  - stop: { moment: retry, plus: 2ms }
     show: [members, votes, rivals, timers]
     wait: 2400ms
     facts: { id: { memberOf: retry } }
@@ -124,16 +124,19 @@ lesson:
   - stop: { moment: elected }
     show: [members, votes, rivals, terms]
     fly: [{ type: Vote, from: "{id}" }, { type: VoteResp, to: "{id}", label: "yes" }]
-    facts:
-      id: { memberOf: elected }
-      gap: { between: [tie, elected] }
+    facts: { id: { memberOf: elected } }
     clauses:
-      - en: "In a new term {id} gets three votes."
-        ko: "새 임기에서 {id:이/가} 세 표를 얻어요."
+      - { en: In a new term everyone may vote again., ko: 새 임기에는 모두 다시 투표할 수 있어요. }
+      - en: "{id} gets three votes."
+        ko: "{id:이/가} 세 표를 얻어요."
         when: { moment: elected }
-      - en: "The tie has cost {gap}."
-        ko: "동점으로 잃은 것은 {gap}뿐이에요."
-        when: { moment: elected }
+    noteRef: E5
+  - stop: { moment: elected, plus: 40ms }
+    show: [members, terms]
+    facts: { gap: { between: [tie, elected] } }
+    clauses:
+      - { en: "The tie has cost {gap}.", ko: "동점 때문에 {gap} 늦어졌을 뿐이에요." }
+      - { en: There never were two leaders., ko: 리더가 둘인 적은 없었어요. }
     noteRef: E5
 closing:
   takeaway:

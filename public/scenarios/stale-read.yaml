@@ -11,7 +11,7 @@ metadata:
   level: 2
   minutes: 4
 seed: 42
-until: 14s
+until: 13s
 rate: 1
 panels: [raft]
 cluster:
@@ -64,33 +64,18 @@ timeline:
       member: e2,
       key: x,
     }
-  - {
-      when: { event: { type: answer, where: { client: strict } } },
-      plus: 2500ms,
-      name: heal,
-      do: heal,
-    }
-  - when: { commit: { member: e2, label: x=2 } }
-    plus: 200ms
-    name: again
-    do: get
-    client: strict
-    member: e2
-    key: x
 moments:
   ready: { when: { action: before }, plus: 300ms }
   committed: { when: { commit: { member: e3, label: x=2 } } }
   local-told: { when: { event: { type: answer, where: { client: local } } } }
   gave-up: { when: { event: { type: answer, where: { client: strict } } } }
-  caught-up: { when: { commit: { member: e2, label: x=2 } } }
-  told-again: { when: { event: { type: answer, where: { client: strict } }, after: again } }
 poster: { moment: local-told, plus: 1ms }
 expect:
   - { at: { moment: read }, path: clients.app.ok, equals: 2 }
   - { at: { moment: local-told }, path: clients.local.last.text, equals: "1" }
   - { at: { moment: local-told }, path: etcd.members.e1.keys.x, equals: "2" }
   - { at: { moment: gave-up }, path: clients.strict.last.text, equals: context deadline exceeded }
-  - { path: clients.strict.last.text, equals: "2" }
+  - { path: etcd.members.e2.keys.x, equals: "1" }
   - { path: etcd.leader, equals: e1 }
   - { path: raft.violations, equals: 0 }
 figure: ring
@@ -171,19 +156,6 @@ lesson:
         ko: "읽는 쪽은 {slow} 뒤에 포기해요."
         when: { moment: gave-up }
     noteRef: E2
-  - from: { moment: heal, plus: -1ms }
-    stop: { moment: told-again }
-    fly:
-      - { type: App, to: e2, label: x=2, first: 1 }
-      - { type: Response, to: strict, label: "2" }
-    clauses:
-      - en: "The cut heals, and e2 catches up."
-        ko: 다시 이어지자 e2가 따라잡아요.
-        when: { moment: caught-up }
-      - en: The next strict read hears x=2.
-        ko: 다음 엄격한 읽기는 x=2를 받아요.
-        when: { moment: told-again }
-    noteRef: E2
 closing:
   takeaway:
     en: A member that is cut off has an old answer to give, or none.
@@ -193,17 +165,15 @@ closing:
     en: etcd calls a strict read linearizable, a local one serializable. Strict is its default.
     ko: etcd는 엄격한 읽기를 linearizable, 로컬 읽기를 serializable이라고 불러요. 기본은 엄격한 읽기예요.
   challenge:
-    en: Cut off the leader instead, and ask it strictly. Does it answer?
-    ko: 이번에는 리더를 끊고 리더에게 엄격하게 물어보세요. 답할까요?
+    en: Ask strictly again, and heal the network while the reader waits. What does it hear?
+    ko: 엄격한 읽기로 다시 묻고, 기다리는 동안 네트워크를 이어 보세요. 어떤 답이 올까요?
   because:
-    en: No. Even a leader must first hear from a majority that it still leads.
-    ko: 아니요. 리더도 자기가 아직 리더인지 과반수에게 먼저 확인해야 해요.
+    en: x=2. e2 asks the leader how far the log is committed, catches up, and only then answers.
+    ko: x=2예요. e2는 어디까지 커밋됐는지 리더에게 묻고, 거기까지 따라잡은 뒤에야 답해요.
   deeds:
-    - label: { en: Cut e1 off and read there, ko: e1을 끊고 거기서 읽기 }
-      after: 5200ms
+    - label: { en: Read and heal, ko: 읽고 다시 잇기 }
+      after: 4s
       rests: true
-      actions:
-        - { do: isolate, target: e1 }
-        - { do: get, client: strict, member: e1, key: x }
+      actions: [{ do: get, client: strict, member: e2, key: x }, { do: heal }]
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

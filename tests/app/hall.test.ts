@@ -84,7 +84,7 @@ describe("a branch of one's own", () => {
 });
 
 it("the clicker gets past questions, which a scenario's own branch has too", async () => {
-  const { store, session } = await stage('#/s/figure-8?b=B', 'figure-8');
+  const { store, session } = await stage('#/s/figure-8?b=B', 'older/figure-8');
   changeView(store, { reducedMotion: true });
   expect(horizonOf(store.getState())).not.toBeNull();
   const steps = store.getState().run?.lesson.steps ?? [];

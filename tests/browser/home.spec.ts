@@ -79,7 +79,7 @@ test('whoever comes back finds the own chapter, and goes on at the own step', as
 });
 
 test('a lesson that is told beside the panels is remembered as well', async ({ page }) => {
-  await open(page, '#/s/split-vote?step=1');
+  await open(page, '#/s/split-vote?step=1&p=raft');
   await page.keyboard.press('PageDown');
   const kept = () => page.evaluate(() => window.localStorage.getItem('orrery.lessons'));
   await expect.poll(kept).toContain('"lesson":"split-vote","step":1');

@@ -28,7 +28,9 @@ const SHOWN = [
 for (const id of WATCHED)
   for (const { width, height, theme } of SHOWN)
     for (const lang of isFull || width === 390 ? ['en', 'ko'] : ['en'])
-      test(`${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`, async ({ page }) => {
+      test(`${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`, async ({
+        page,
+      }) => {
         await page.setViewportSize({ width, height });
         // Every step stands at once: what plays first would be pressed to its end instead of on.
         await reduceMotion(page);
@@ -53,7 +55,8 @@ for (const id of WATCHED)
           await expect(sentence(page)).not.toHaveAttribute('data-step', String(step));
         }
         for (const fault of await faultsOf(page)) faults.push(`end: ${fault}`);
-        if (theme === 'projector' && heights.size > 1) faults.push(`the stage is ${[...heights]} high`);
+        if (theme === 'projector' && heights.size > 1)
+          faults.push(`the stage is ${[...heights]} high`);
         expect(faults).toEqual([]);
       });
 

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+import { olderLink } from './support/links';
 import { open, ready, snapshot } from './support/test';
 
 /**
@@ -40,7 +41,7 @@ test('after a new deployment "try again" comes back to the same instant, branch 
   page,
 }) => {
   await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
-  await open(page, '#/s/split-vote?step=4');
+  await open(page, `${await olderLink('split-vote')}?step=4`);
   await page.locator('.question .choices button').first().click();
   await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
   await page.evaluate(() => window.orrery?.settled());
@@ -169,7 +170,7 @@ test("a stranger's file: a faulty one is told where, a good one opens, and Back 
 
 test('in a frame of 700×400 a member can be seen', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 400 });
-  await open(page, '#/s/split-vote?step=4');
+  await open(page, `${await olderLink('split-vote')}?step=4`);
   const member = page.locator('[data-figure="ring"] [data-entity="etcd/e1"]').first();
   const box = await member.boundingBox();
   expect(box).not.toBeNull();

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
+import { olderLink } from './support/links';
 import { expect, open, snapshot, test } from './support/test';
 
 /** Lessons that are told beside the panels, in Explore. Those with scenes have a page and tests of their own. */
@@ -10,18 +11,22 @@ interface Document {
   readonly lesson: readonly { readonly ask?: { readonly kind: string } }[];
 }
 
-const LESSONS = readdirSync('public/scenarios')
+const OLDER = 'tests/scenario/older';
+const LESSONS = ['public/scenarios', OLDER]
+  .flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
   .filter((name) => name.endsWith('.yaml'))
   .sort()
   .map((name) => ({
     name,
-    document: parse(readFileSync(`public/scenarios/${name}`, 'utf8')) as Document,
+    document: parse(readFileSync(name, 'utf8')) as Document,
   }))
   .filter(({ document }) => document.figure === undefined)
   .map(({ name, document }) => {
     const kinds = document.lesson.flatMap(({ ask }) => (ask === undefined ? [] : [ask.kind]));
     if (document.cluster?.lab !== undefined) kinds.push('laboratory');
-    return { id: name.slice(0, -'.yaml'.length), steps: document.lesson.length, kinds };
+    const id = name.slice(name.lastIndexOf('/') + 1, -'.yaml'.length);
+    const link = async () => (name.startsWith(OLDER) ? olderLink(id) : `#/s/${id}`);
+    return { id, link, steps: document.lesson.length, kinds };
   });
 
 /**
@@ -34,10 +39,10 @@ const READ = new Set(
   ),
 );
 
-for (const { id, steps } of LESSONS) {
+for (const { id, link, steps } of LESSONS) {
   test(`${id} opens in the midst of its lesson, with words in both languages`, async ({ page }) => {
     const step = Math.ceil(steps / 2);
-    await open(page, `#/s/${id}?step=${step}&lang=en`);
+    await open(page, `${await link()}?step=${step}&lang=en`);
     const sentences = page.locator('.sentences');
     await expect(sentences).toHaveAttribute('data-step', String(step));
     await expect(page.locator('.dots li')).toHaveCount(steps);
@@ -59,11 +64,11 @@ async function expectTold(page: Page): Promise<void> {
     await expect(page.locator(`.sentences p[lang="${lang}"]`)).not.toBeEmpty();
 }
 
-for (const { id } of LESSONS.filter((lesson) => READ.has(lesson.id))) {
+for (const { id, link } of LESSONS.filter((lesson) => READ.has(lesson.id))) {
   test(`${id} can be read to its end, in English and Korean, question by question`, async ({
     page,
   }) => {
-    await open(page, `#/s/${id}?step=1&lang=en`);
+    await open(page, `${await link()}?step=1&lang=en`);
     await askForBoth(page);
     // Steps jump where motion is reduced: the stops are what is looked at here.
     await page.keyboard.press('m');
@@ -138,7 +143,7 @@ test('another seed gives another answer', async ({ page }) => {
 test('a guess stays pinned until the run has shown the answer, then it is judged', async ({
   page,
 }) => {
-  await open(page, '#/s/log-replication?step=2&lang=en');
+  await open(page, `${await olderLink('log-replication')}?step=2&lang=en`);
   await page.keyboard.press('m');
   await page.keyboard.press(
     await page

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { loadInput } from '../../src/cli/input';
 import type { Action } from '../../src/components/list';
 import { formatLink, type LinkView } from '../../src/link/link';
@@ -13,8 +15,11 @@ const grown = (['B', 'C'] as const).map((name, i) => ({
   from: 2_000_000,
 }));
 
-async function targets(id: string, view: LinkView): Promise<unknown> {
-  const link = await formatLink({ route: { kind: 'scenario', id }, view });
+async function targets(id: string | object, view: LinkView): Promise<unknown> {
+  const link = await formatLink({
+    route: typeof id === 'string' ? { kind: 'scenario', id } : { kind: 'custom', document: id },
+    view,
+  });
   const loaded = await loadInput(link, { seed: null, until: null });
   if ('errors' in loaded) throw new Error(loaded.errors.join('\n'));
   return loaded.input.actions.map(({ action }) => action);
@@ -28,6 +33,7 @@ test('a link of several branches runs the one that the page would open', async (
 });
 
 test("a scenario's own branch runs by its letter", async () => {
-  expect(await targets('disturbing-rejoin', {})).toEqual([]);
-  expect(await targets('disturbing-rejoin', { branch: 'B' })).not.toEqual([]);
+  const document = parse(readFileSync('tests/scenario/older/figure-8.yaml', 'utf8'));
+  expect(await targets(document, {})).toEqual([]);
+  expect(await targets(document, { branch: 'B' })).not.toEqual([]);
 });

@@ -5,15 +5,18 @@ import type { FactValue } from '../../src/player/types';
 import { judge, outcomeOf } from '../../src/scenario/outcome';
 import type { Bilingual, Variant } from '../../src/scenario/types';
 import { chooseFrom, renderNarration } from '../../src/ui/narration';
-import { lettersOf, SEEDS, SHIPPED, seedsOf, type Told, told } from './shipped';
+import { lettersOf, OLDER, SEEDS, SHIPPED, seedsOf, type Told, told } from './shipped';
 
 /** What every shipped lesson promises, whatever the seed: it can be told, and what it says is so. */
 
 type Facts = Readonly<Record<string, FactValue>>;
 
-const RUNS = SHIPPED.flatMap((scenario) =>
-  seedsOf(scenario).map((seed) => [scenario.id, seed, scenario] as const),
-);
+const RUNS = [
+  ...SHIPPED.flatMap((scenario) =>
+    seedsOf(scenario).map((seed) => [scenario.id, seed, scenario] as const),
+  ),
+  ...OLDER.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
+];
 
 function missingIn(text: Bilingual | null | undefined, facts: Facts): string[] {
   if (text == null) return [];
@@ -127,7 +130,7 @@ test('a client that lessons speak of by its name has one in both languages', () 
 });
 
 describe('questions', () => {
-  const asked = SHIPPED.flatMap(({ id, lesson }) =>
+  const asked = [...SHIPPED, ...OLDER].flatMap(({ id, lesson }) =>
     lesson.flatMap(({ ask }) => (ask === null ? [] : [{ id, ask }])),
   );
 
@@ -156,7 +159,7 @@ describe('questions', () => {
   });
 
   test('have to be sorted: the right order is not the one in which they are listed', () => {
-    for (const scenario of SHIPPED) {
+    for (const scenario of [...SHIPPED, ...OLDER]) {
       const { history, branchOf } = told(scenario, 42);
       for (const { answer } of allAnswers(history, branchOf, scenario))
         if (answer?.kind === 'order')

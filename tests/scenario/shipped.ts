@@ -6,16 +6,22 @@ import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
 import { partsFor } from '../support/parts';
 
+function scenariosIn(folder: string): readonly Scenario[] {
+  return readdirSync(folder)
+    .filter((file) => file.endsWith('.yaml'))
+    .sort()
+    .map((file) => {
+      const parsed = parseScenario(readFileSync(`${folder}/${file}`, 'utf8'));
+      if ('problems' in parsed) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
+      if (`${parsed.scenario.id}.yaml` !== file) throw new Error(`${file} calls itself otherwise`);
+      return parsed.scenario;
+    });
+}
+
 /** Every scenario that is shipped: what lies in the folder, so that a new one is tested without being listed. */
-export const SHIPPED: readonly Scenario[] = readdirSync('public/scenarios')
-  .filter((file) => file.endsWith('.yaml'))
-  .sort()
-  .map((file) => {
-    const parsed = parseScenario(readFileSync(`public/scenarios/${file}`, 'utf8'));
-    if ('problems' in parsed) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
-    if (`${parsed.scenario.id}.yaml` !== file) throw new Error(`${file} calls itself otherwise`);
-    return parsed.scenario;
-  });
+export const SHIPPED = scenariosIn('public/scenarios');
+/** Lessons as they were shipped before they had scenes: that form must go on working. */
+export const OLDER = scenariosIn('tests/scenario/older');
 
 /** The seeds that must stay good, beside each scenario's own. */
 export const SEEDS = [1, 7, 42];

@@ -159,6 +159,8 @@ export interface LeasesView {
   readonly id: string;
   /** What each member knows, by its short name. */
   readonly held: Readonly<Record<string, readonly LeaseView[]>>;
+  /** Some lease has ended by now. */
+  readonly hasEnded: boolean;
   /** Clients whose processes have ended, as entities. */
   readonly quit: readonly string[];
 }

@@ -127,20 +127,23 @@ function revisionsAt({ history, world, step }: Moment): RevisionsView | null {
   return { kind: 'revisions', id: 'revisions', newest, writes, events, watches, store };
 }
 
-const quitsIn = runIndex(
-  (): SimEvent[] => [],
-  (quits, event) => {
+const endsIn = runIndex(
+  () => ({ quits: [] as SimEvent[], leases: [] as number[] }),
+  ({ quits, leases }, event) => {
     if ((event.body as { type?: string } | null)?.type === 'QUIT') quits.push(event);
+    if (event.notes.some(({ reason }) => reason === 'leaseEnded')) leases.push(event.id);
   },
 );
 
 function leasesAt({ history, world, step }: Moment): LeasesView {
   const members = membersSeen(world);
+  const { quits, leases } = endsIn(history);
   return {
     kind: 'leases',
     id: 'leases',
     held: Object.fromEntries(members.map((one) => [one.config.name, viewLeases(one, members)])),
-    quit: quitsIn(history).flatMap(({ id, to }) => (id < step ? [to] : [])),
+    hasEnded: (leases[0] ?? step) < step,
+    quit: quits.flatMap(({ id, to }) => (id < step ? [to] : [])),
   };
 }
 

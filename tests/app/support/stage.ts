@@ -17,7 +17,9 @@ export interface TestStage {
   readonly library: Library;
 }
 
+/** `older/ID` = that lesson in its older form. */
 export function fileOf(id: string): string {
+  if (id.startsWith('older/')) return readFileSync(`tests/scenario/${id}.yaml`, 'utf8');
   return readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
 }
 

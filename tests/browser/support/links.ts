@@ -24,6 +24,12 @@ export async function askingLink(): Promise<string> {
   return `#/x/${await encodePayload(document)}`;
 }
 
+/** A lesson of the older form, as a document of one's own. */
+export async function olderLink(id: string): Promise<string> {
+  const document = parse(readFileSync(`tests/scenario/older/${id}.yaml`, 'utf8'));
+  return `#/x/${await encodePayload(document)}`;
+}
+
 /** What a viewer did, 1.5 s apart, as links carry it. */
 export function deeds(from = 2_000_000): Promise<string> {
   return encodePayload([

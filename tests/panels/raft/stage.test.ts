@@ -82,6 +82,38 @@ describe('the row of votes', () => {
   });
 });
 
+test('rivals have a row each, and neither reaches what is enough', () => {
+  const rows = stageAt('split-vote', 4).stage.votes;
+  expect(
+    rows.map(({ places }) =>
+      places
+        .map(({ name }) => name)
+        .join(' ')
+        .trim(),
+    ),
+  ).toEqual(['e1 e4', 'e2 e3']);
+  for (const { places, enough } of rows)
+    expect(enough?.x).toBeGreaterThan(places[2]?.x ?? Number.NaN);
+});
+
+describe('what members hold', () => {
+  const held = (id: string, step: number) =>
+    stageAt(id, step).members.map(({ values }) =>
+      values.map(({ text, uncommitted }) => (uncommitted ? `(${text})` : text)).join(' '),
+    );
+
+  test('is committed in a log only when its member knows that', () => {
+    expect(held('log-replication', 4)).toEqual(['x=0 x=1', 'x=0 (x=1)', 'x=0']);
+    expect(held('log-replication', 6)).toEqual(['x=0 x=1', 'x=0 x=1', 'x=0 x=1']);
+  });
+
+  test('is committed by three old copies only without the rule', () => {
+    const rule = (step: number) => stageAt('figure-8', step).stage.counts[0]?.text;
+    expect([rule(5), held('figure-8', 5)[2]]).toEqual(['with the rule', '(x=1 term 2)']);
+    expect([rule(8), held('figure-8', 8)[2]]).toEqual(['without the rule', 'x=2 term 6']);
+  });
+});
+
 test('clients are called as the lesson calls them, in the language of the page', () => {
   const boxes = (lang: 'en' | 'ko') =>
     stageAt('minority-leader', 7, DESK, lang).stage.boxes.map(({ name }) => name);

@@ -101,6 +101,7 @@ export function layoutStage(input: StageInput): StagedRing {
     ...rulesOf(input, plan),
   ];
   const clients = world.clients.filter(({ id }) => !show.has('titled') || input.titles?.[id]);
+  const isPair = show.has('titled') && clients.length > 1;
   const boxes = show.has('clients')
     ? layoutBoxes(clients, now, {
         members: circles,
@@ -109,7 +110,8 @@ export function layoutStage(input: StageInput): StagedRing {
         room,
         isNarrow,
         isLarge: input.isLarge === true,
-        isCrowded: room.width < WIDE && world.clients.length > 2,
+        // Two that talk to one member stand above each other at any width.
+        isCrowded: room.width < WIDE ? world.clients.length > 2 : isPair,
         asked,
         texts,
         ...(seats !== null && { beside: seats[0] }),
@@ -130,7 +132,10 @@ export function layoutStage(input: StageInput): StagedRing {
     // Commands and answers stand at the client.
     ...(seats !== null && { says: () => null }),
   };
-  const valuesAt = valuesIn(input, centre.y - radius + 1);
+  const valuesAt = valuesIn(
+    input,
+    show.has('logs') ? centre.y - radius / 2 : isNarrow ? centre.y : Infinity,
+  );
   const members = world.members.map((member, i) => {
     const at = circles[i] ?? { ...centre, r };
     return {
@@ -172,10 +177,12 @@ function planOf({ size, room, world, show }: StageInput): Plan {
   const low = Math.max(0, ...places.map(({ y }) => y));
   if (size.width < PHONE) {
     const [radius, r] = [92, 26];
+    // Votes stand under a lowest member.
+    const top = n % 2 === 0 && !show.has('values') ? 16 : 32;
     const x = hasClients ? room.x + wide * radius + r : room.x + room.width / 2;
     return {
       // What members hold stands above them, where a lesson is about copies in two rows.
-      centre: { x, y: room.y + (show.has('copies') ? 66 : hasClients ? 52 : 32) + r + radius },
+      centre: { x, y: room.y + (show.has('copies') ? 66 : hasClients ? 52 : top) + r + radius },
       radius,
       r,
       isNarrow: true,
@@ -444,7 +451,7 @@ function votesOf(
   const whole = (rows.length - 1) * apart + (places - 1) * step;
   const left = isNarrow ? centre.x - whole / 2 : right + r + 44 + half;
   const y = isNarrow
-    ? centre.y + radius + r + 32
+    ? centre.y + radius + r + (world.members.length % 2 === 0 ? 48 : 32)
     : Math.min(centre.y - radius * 0.31, room.y + room.height - 384);
   return rows.map(({ name, votes, isWon }, row) => {
     const x = left + row * apart;
@@ -473,9 +480,9 @@ function rulesOf({ world, show, room, texts }: StageInput, { isNarrow }: Plan): 
     .filter((rule) => show.has(rule))
     .map((rule, i) => ({
       id: rule,
-      x: isNarrow ? room.x + room.width : room.x,
+      x: room.x + room.width,
       y: room.y + (isNarrow ? 22 : 40) + 26 * i,
-      anchor: isNarrow ? 'end' : 'start',
+      anchor: 'end',
       text: texts.stage.rule(rule, world.lamp?.rules[rule] === true),
       tone: 'strong',
     }));

@@ -24,19 +24,20 @@ interface LeaseMark extends Point {
   readonly threads: string;
 }
 
-/** The first lease that there is; whoever has quit is crossed out. */
+/** The first lease that there is, or the empty dial of one that has ended; whoever has quit is crossed out. */
 export function withLease(
   ring: CopiesMarks,
-  { held, quit }: LeasesView,
+  { held, hasEnded, quit }: LeasesView,
   { now, texts, isLarge }: { now: number; texts: RaftTexts; isLarge: boolean },
 ): LeaseMarks {
   const [first] = Object.values(held).flat();
   const mean = (of: 'x' | 'y') =>
     ring.members.reduce((sum, one) => sum + one[of], 0) / ring.members.length;
-  const dial = { x: mean('x'), y: mean('y'), r: ring.width < PHONE ? 29 : 48 };
+  const isNarrow = ring.width < PHONE;
+  const dial = { x: mean('x'), y: mean('y') + (isNarrow ? 16 : 0), r: isNarrow ? 29 : 48 };
   const members = ring.members.map((member) => {
     const [key] = held[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];
-    const y = member.y + (member.y < dial.y ? 1 : -1) * (member.r + (dial.r < 48 ? 16 : 20));
+    const y = member.y + (member.y < dial.y ? 1 : -1) * (member.r + (isNarrow ? 16 : 20));
     const value = (text: string) => ({ text, width: valueWidth(text, isLarge) });
     return {
       ...member,
@@ -45,9 +46,9 @@ export function withLease(
   });
   const boxes = ring.stage.boxes.map((box) => ({ ...box, isDead: quit.includes(box.id) }));
   const marks = { ...ring, members, stage: { ...ring.stage, boxes, counts: [] } };
-  if (first === undefined) return marks;
-  const [count] = first.counts;
-  const whole = first.ttl * 1e6;
+  if (first === undefined && !hasEnded) return marks;
+  const [count] = first?.counts ?? [];
+  const whole = (first?.ttl ?? 0) * 1e6;
   const left = count === undefined ? whole : Math.max(0, count.endsAt - now);
   const threads = members
     .flatMap(({ values }) => values)
@@ -58,7 +59,7 @@ export function withLease(
     lease: {
       ...dial,
       id: `etcd/${count?.member ?? members[0]?.name}`,
-      share: Math.min(1, left / whole),
+      share: Math.min(1, left / Math.max(1, whole)),
       name: texts.stage.lease,
       left: `${Math.ceil(left / 1e6)} s`,
       threads: threads.join(''),

@@ -14,8 +14,8 @@ interface Holding extends Pick<FigureProps, 'size' | 'show'> {
   readonly isLarge?: boolean;
 }
 
-/** For one picture: what stands at a member. `top` is the height of the uppermost one. */
-export function valuesIn({ world, show, size, texts, isLarge = false }: Holding, top: number) {
+/** For one picture: what stands at a member. Those below `middle` have their log under them. */
+export function valuesIn({ world, show, size, texts, isLarge = false }: Holding, middle: number) {
   const isCommitted = committedIn(world);
   const written = writesIn(world);
   const isFinal: Final = (cell) => (written.has(cell.label) ? isCommitted(cell) : null);
@@ -34,8 +34,7 @@ export function valuesIn({ world, show, size, texts, isLarge = false }: Holding,
       );
     const half = cells.reduce((sum, { text }) => sum + valueWidth(text, isLarge) / 2 + 3, 0);
     const x = Math.min(size.width - half, Math.max(half, at.x));
-    // Messages come from above.
-    const side = isLog && at.y > top ? 1 : -1;
+    const side = at.y > middle ? 1 : -1;
     return rowOf(cells, { x, y: at.y + side * (at.r + 20) }, isLarge);
   };
 }

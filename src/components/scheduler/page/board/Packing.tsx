@@ -251,7 +251,9 @@ function useCarrying(
     // A finger on the floor scrolls it.
     const ofTiles = carrying()
       .touchable(false)
-      .subject((event: Dragged) => (latest.current.take(placeOf(event)) ? { x: event.x, y: event.y } : null));
+      .subject((event: Dragged) =>
+        latest.current.take(placeOf(event)) ? { x: event.x, y: event.y } : null,
+      );
     const held = [select(handle.current).call(carrying()), select(ground).call(ofTiles)];
     return () => {
       for (const one of held) one.on('.drag', null);
