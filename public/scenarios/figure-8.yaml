@@ -219,7 +219,8 @@ lesson:
             ko: e5는 자기보다 옛 임기로 끝나는 로그에 표를 주지 않아요.
         - text: { en: "e5, with its lonely y=1", ko: y=1을 혼자 가진 e5 }
           if: { path: etcd.members.e5.role, equals: leader }
-          because: { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+          because:
+            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
         - text: { en: Nobody, ko: 아무도 못 얻어요 }
           because:
             en: Logs need not be equal. The candidate's must be no older.

@@ -145,8 +145,7 @@ lesson:
         ko: 낡은 값이라는 경고는 없어요.
         when: { moment: local-told }
     noteRef: E2
-  - from: { moment: read, plus: 2ms }
-    stop: { moment: gave-up }
+  - stop: { moment: gave-up }
     fly: [{ type: ReadIndex, from: e2, first: 1 }]
     wait: 1600ms
     facts: { slow: { between: [read, gave-up] } }

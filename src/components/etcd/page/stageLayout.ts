@@ -95,7 +95,7 @@ export function layoutStage(input: StageInput): StagedRing {
   const gone = world.members.filter(({ membership }) => seats !== null && membership === 'none');
   const isShown = ({ id }: { readonly id: string }) =>
     show.has('removed') || gone.every((one) => one.id !== id);
-  const ground = groundOf(world, size, centre, axes, circles);
+  const ground = groundOf(world, size, isNarrow ? room.height : size.height, centre, axes, circles);
   const counts = [
     ...(show.has('majority') ? countsOf(world, circles, plan, texts) : []),
     ...rulesOf(input, plan),
@@ -339,6 +339,8 @@ function bandOf(line: CutLine, members: readonly Disc[]): { line: CutLine; half:
 function groundOf(
   world: RaftWorld,
   size: FigureProps['size'],
+  /** Under this height a phone has its words: the scissors keep above. */
+  height: number,
   centre: Point,
   axes: { readonly x: number; readonly y: number },
   members: readonly Disc[],
@@ -369,7 +371,7 @@ function groundOf(
       hatched: false,
     })),
     letters: [],
-    scissors: scissorsAt(band.line, size),
+    scissors: scissorsAt(band.line, { ...size, height }),
     line: band.line,
   };
 }
@@ -481,7 +483,7 @@ function rulesOf({ world, show, room, texts }: StageInput, { isNarrow }: Plan): 
     .map((rule, i) => ({
       id: rule,
       x: room.x + room.width,
-      y: room.y + (isNarrow ? 22 : 40) + 26 * i,
+      y: room.y + (isNarrow ? 22 : 30) + 26 * i,
       anchor: 'end',
       text: texts.stage.rule(rule, world.lamp?.rules[rule] === true),
       tone: 'strong',
