@@ -29,8 +29,8 @@ describe('the path', () => {
     const behind = (id: string) => nextLesson(id, SHIPPED.map(entryOf));
     expect(behind('revisions-watch')).toBe('two-writers');
     expect(behind('two-writers')).toBe('first-election');
-    expect(behind('first-election')).toBe('minority-leader');
-    expect(behind('split-vote')).toBe('minority-leader');
+    expect(behind('first-election')).toBe('log-replication');
+    expect(behind('split-vote')).toBe('log-replication');
     // Only behind the last one with scenes does it lead into Explore.
     expect(behind('pacelc-else')).toBe('far-follower');
     expect(behind('lost-acks')).toBe('bad-tuesday');
