@@ -110,7 +110,7 @@ lesson:
     noteRef: E5
   - stop: { moment: told-1 }
     show: [members, ownTerms, values, clients]
-    fly: [{ type: App, label: x=1, first: 2 }, { type: Response }]
+    fly: [{ type: App, label: x=1, first: 2 }, { type: Response, to: writer }]
     clauses:
       - { en: We cut e3 off., ko: e3을 끊어요., when: { moment: cut } }
       - en: The other two go on writing without it.
@@ -158,7 +158,7 @@ lesson:
         when: { moment: deposed }
     noteRef: E5
   - stop: { moment: told-2 }
-    fly: [{ type: Request }, { type: Response }]
+    fly: [{ type: Request, from: writer }, { type: Response, to: writer }]
     wait: 1s
     facts:
       id: { memberOf: elected }
@@ -202,7 +202,7 @@ lesson:
             ko: 묻기만 해서는 임기가 오르지 않아요.
   - stop: { moment: told-3 }
     answers: true
-    fly: [{ type: Request }, { type: Response }]
+    fly: [{ type: Request, from: writer }, { type: Response, to: writer }]
     facts: { quick: { between: [write-3, told-3] } }
     clauses:
       - en: "Nobody said yes, so its term never rose. It follows again."
