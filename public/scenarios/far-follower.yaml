@@ -4,167 +4,202 @@ metadata:
   name: far-follower
   title: { en: Two data centres, ko: 데이터센터 두 곳 }
   summary:
-    en: Three members here, two far away. How long a write takes depends on where the leader stands.
-    ko: 여기에 셋, 멀리에 둘. 쓰기가 얼마나 걸리는지는 리더가 어디 있느냐에 달렸어요.
-  question: { en: Which member decides the pace?, ko: 속도는 어느 멤버가 정할까요? }
+    en: Three members here, two far away. How long a write takes depends on where the third copy is.
+    ko: 여기에 셋, 멀리에 둘. 쓰기가 얼마나 걸리는지는 세 번째 사본이 어디 있느냐에 달렸어요.
+  question:
+    en: Which member decides the pace?
+    ko: 속도는 어느 멤버가 정할까요?
   topic: etcd
   level: 2
-  minutes: 6
+  minutes: 3
 seed: 42
-until: 8s
-rate: 0.1
-panels: [raft, network]
+until: 14s
+rate: 1
+panels: [cap]
 cluster:
-  etcd:
-    members: 5
-  network:
-    # Between the data centres; inside them the links below hold.
-    latency: { min: 40ms, max: 45ms }
-    clientLatency: 1ms
-    links:
-      - { from: e1, to: e2, latency: { min: 1ms, max: 4ms } }
-      - { from: e1, to: e3, latency: { min: 1ms, max: 4ms } }
-      - { from: e2, to: e3, latency: { min: 1ms, max: 4ms } }
-      - { from: e4, to: e5, latency: { min: 1ms, max: 4ms } }
-  clients:
-    - name: c1
-    - name: c2
+  lab:
+    nodes: 5
+    regions: [[n1, n2, n3], [n4, n5]]
+    near: { min: 1ms, max: 4ms }
+    far: 40ms
+    lanes:
+      - name: etcd
+        preset: etcd-linearizable
+        title: { en: etcd, ko: etcd }
+    # Only the client beside the leader writes.
+    workload: { every: 500ms, reads: 0, readers: [n2, n3, n4, n5], start: 550ms, adds: none }
 timeline:
-  # Whoever wins the first election hands over to e1, so that the lesson is the same for every seed.
-  - { when: { leader: { members: any, known: majority } }, name: hand-over, do: transfer, to: e1 }
-  - {
-      when: { leader: { members: [e1], known: majority }, after: hand-over },
-      plus: 1s,
-      name: write,
-      do: put,
-      client: c1,
-      member: e1,
-      key: x,
-      value: 1,
-    }
-  - { when: { action: write }, plus: 1s, name: move, do: transfer, to: e4 }
-  - {
-      when: { leader: { members: [e4], known: majority }, after: move },
-      plus: 1s,
-      name: write-far,
-      do: put,
-      client: c2,
-      member: e4,
-      key: x,
-      value: 2,
-    }
+  - { at: 1s, name: stop, do: crash, target: n3 }
 moments:
-  ready: { when: { leader: { members: [e1], known: majority }, after: hand-over }, plus: 900ms }
-  appended: { when: { event: { type: append, member: e1 }, after: write } }
-  committed: { when: { commit: { member: e1, label: x=1 } } }
-  told: { when: { event: { type: answer, where: { client: c1 } } } }
-  far-copied: { when: { event: { type: append, member: e4 }, after: write } }
-  far-ack: { when: { event: { type: AppResp, from: e4, to: e1 }, after: far-copied } }
-  moved: { when: { event: { type: role, member: e4, where: { to: leader } }, after: move } }
-  appended-far: { when: { event: { type: append, member: e4 }, after: write-far } }
-  near-copied: { when: { event: { type: append, member: e5 }, after: write-far } }
-  near-ack: { when: { event: { type: AppResp, from: e5, to: e4 }, after: near-copied } }
-  committed-far: { when: { commit: { member: e4, label: x=2 } } }
-  told-far: { when: { event: { type: answer, where: { client: c2 } } } }
-  settled: { when: { event: { type: answer, where: { client: c2 } } }, plus: 500ms }
-poster: { moment: committed, plus: 1ms }
+  write: { when: { event: { type: Request, from: etcd/c1 } } }
+  first: { when: { event: { type: AppResp, to: etcd/n1 }, after: write } }
+  second: { when: { event: { type: AppResp, to: etcd/n1 }, after: first } }
+  told: { when: { event: { type: Response, to: etcd/c1 } } }
+  last: { when: { event: { type: AppResp, from: etcd/n5 }, after: write } }
+  again: { when: { event: { type: Request, from: etcd/c1 }, after: stop } }
+  near: { when: { event: { type: AppResp, from: etcd/n2 }, after: again } }
+  told-again: { when: { event: { type: Response, to: etcd/c1 }, after: again } }
+poster: { moment: told, plus: 1ms }
 expect:
-  - { at: { moment: told }, path: clients.c1.last.outcome, equals: ok }
-  - { at: { moment: near-ack }, path: clients.c2.waiting, equals: 1 }
-  - { at: { moment: moved }, path: etcd.leader, equals: e4 }
-  - { path: clients.c2.last.outcome, equals: ok }
-  - { path: etcd.members.e1.keys.x, equals: "2" }
-  - { path: etcd.members.e5.keys.x, equals: "2" }
-  - { path: etcd.leader, equals: e4 }
-  - { path: raft.violations, equals: 0 }
+  - { at: 990ms, path: lab.etcd.all.write.p50, atLeast: 2, atMost: 12 }
+  - { path: lab.etcd.all.write.p50, atLeast: 80, atMost: 90 }
+  - { path: lab.etcd.all.write.timedOut, equals: 0 }
+  - { path: lab.etcd.leader, equals: n1 }
+  - { path: lab.etcd.verdict.linearizable, equals: true }
+figure: stores
 lesson:
-  - stop: { moment: ready }
-    focus: [etcd/e1]
-    say:
-      en: "Two data centres: e1, e2 and e3 in one, e4 and e5 in the other. A message inside takes 1 to 4 ms, one between them 40 to 45. e1 leads."
-      ko: "데이터센터가 두 곳이에요. 한쪽에 e1, e2, e3, 다른 쪽에 e4, e5가 있어요. 안에서는 1~4 ms, 사이에서는 40~45 ms 걸려요. 리더는 e1이에요."
+  - stop: { moment: write, plus: -1ms }
+    show: [places]
+    clauses:
+      - en: Five members of etcd stand in two data centres.
+        ko: etcd 멤버 다섯이 데이터센터 두 곳에 있어요.
+      - en: Three are here, two far away.
+        ko: 여기에 셋, 멀리에 둘이에요.
     noteRef: E4
-  - stop: { moment: appended }
-    focus: [etcd/e1]
-    say:
-      en: A client next to e1 writes x=1. e1 sends it to all four at once, the near ones and the far ones.
-      ko: e1 옆의 클라이언트가 x=1을 써요. e1은 가까운 둘과 먼 둘, 모두에게 한꺼번에 보내요.
+  - stop: { moment: write, plus: 1us }
+    show: [places, writers, copies]
+    fly:
+      - { type: Request, from: etcd/c1, first: 1 }
+    clauses:
+      - en: A write reaches the leader, n1.
+        ko: 쓰기가 리더 n1에 와요.
+        when: { moment: write }
+      - en: Three of five must have it.
+        ko: 다섯 중 셋이 가져야 해요.
     noteRef: E5
     ask:
-      kind: entity
+      kind: choice
       question:
-        en: Three of five must hold it, and e1 is one. Whose answer decides?
-        ko: 다섯 중 셋이 가져야 하고 e1이 그 하나예요. 누구의 응답이 결정할까요?
-      answer: { senderOf: committed }
-      reveal: { moment: committed }
-      facts:
-        id: { senderOf: committed }
-        wait: { between: [appended, committed] }
-      explain:
-        en: "{id}'s, after {wait}. It was the second answer and made the third copy. The first one was too few, and the last two change nothing."
-        ko: "{wait} 뒤에 온 {id}의 응답이에요. 두 번째 응답이 세 번째 사본이 돼요. 첫 번째로는 모자라고, 나머지 둘은 아무것도 바꾸지 않아요."
-  - stop: { moment: committed }
-    focus: [etcd/e1]
-    facts:
-      id: { senderOf: committed }
-      wait: { between: [appended, committed] }
-    say:
-      en: "{wait} after the append {id}'s answer makes three of five: committed. The messages to e4 and e5 are still on their way."
-      ko: "기록한 지 {wait} 만에 {id}의 응답으로 다섯 중 셋이 돼요. 커밋이에요. e4와 e5로 가는 메시지는 아직 도착하지도 않았어요."
-    noteRef: E5
-  - stop: { moment: far-ack }
-    focus: [etcd/e4]
+        en: Whose answer decides?
+        ko: 누구의 응답이 결정할까요?
+      reveal: { moment: last }
+      options:
+        - text: { en: The first to come, ko: 가장 먼저 오는 응답 }
+          if: { before: [told, second] }
+          because:
+            en: With n1 that makes two. One is missing.
+            ko: n1까지 둘이에요. 하나가 모자라요.
+        - text: { en: The second, ko: 두 번째 응답 }
+          if: { before: [told, last] }
+          because:
+            en: In this run it came out differently.
+            ko: 이번 실행에서는 다르게 되었어요.
+        - text: { en: The last, ko: 마지막 응답 }
+          because:
+            en: Three are enough. Nobody waits for the rest.
+            ko: 셋이면 충분해요. 나머지는 기다리지 않아요.
+  - stop: { moment: told }
+    answers: true
+    from: { moment: write, plus: -1us }
+    show: [places, writers, copies, times]
+    fly:
+      - { type: Request, from: etcd/c1, first: 1 }
+      - { type: App, to: etcd/n2, label: x=1, first: 1 }
+      - { type: App, to: etcd/n3, label: x=1, first: 1 }
+      - { type: App, to: etcd/n4, label: x=1, first: 1 }
+      - { type: App, to: etcd/n5, label: x=1, first: 1 }
+      - { type: AppResp, from: etcd/n2, first: 1 }
+      - { type: AppResp, from: etcd/n3, first: 1 }
+      - { type: Response, to: etcd/c1, first: 1 }
     facts:
       quick: { between: [write, told] }
-      late: { between: [told, far-ack] }
-    say:
-      en: "The client had its ok {quick} after asking. e4's answer comes {late} later. A majority's speed counts, not that of the slowest."
-      ko: "클라이언트는 {quick} 만에 ok를 받았어요. e4의 응답은 그보다 {late} 늦어요. 가장 느린 멤버가 아니라 과반수의 속도가 중요해요."
+    clauses:
+      - en: "The second answer makes three: “ok” after {quick}."
+        ko: "두 번째 응답으로 셋이 되어 {quick} 만에 “ok”예요."
+        when: { moment: told }
+      - en: The far two do not even have it yet.
+        ko: 먼 둘에는 아직 닿지도 않았어요.
+        when: { moment: told }
+    noteRef: E5
+  - stop: { moment: again, plus: 1us }
+    from: { moment: stop, plus: -5ms }
+    show: [places, writers, copies]
+    fly:
+      - { type: Request, from: etcd/c1, first: 1 }
+    clauses:
+      - en: Now n3 stops.
+        ko: 이제 n3가 멈춰요.
+        when: { moment: stop }
+      - en: The next write comes.
+        ko: 다음 쓰기가 와요.
+        when: { moment: again }
     noteRef: E4
-  - stop: { moment: moved }
-    focus: [etcd/e4]
-    facts:
-      gap: { between: [move, moved] }
-    say:
-      en: "Now leadership is handed to e4, in the smaller data centre. {gap}, and no timer had to fire."
-      ko: "이제 작은 데이터센터의 e4에 리더를 넘겨요. {gap} 걸렸고, 울린 타이머는 없어요."
-    noteRef: E5
-  - stop: { moment: appended-far }
-    focus: [etcd/e4]
-    facts:
-      quick: { between: [write, told] }
-    say:
-      en: "A client next to e4 writes x=2. It is as near to its leader as the first one was, and e5 is as near as e2 was. The first write took {quick}."
-      ko: "e4 옆의 클라이언트가 x=2를 써요. 리더까지의 거리도, e5까지의 거리도 아까와 같아요. 아까는 {quick} 걸렸어요."
     ask:
-      kind: number
-      question: { en: How long does this write take?, ko: 이번 쓰기는 얼마나 걸릴까요? }
-      answer: { between: [write-far, told-far] }
-      unit: ms
-      tolerance: 10
-      reveal: { moment: told-far }
+      kind: choice
+      question:
+        en: How long does this one take?
+        ko: 이번에는 얼마나 걸릴까요?
+      reveal: { moment: told-again }
       facts:
-        slow: { between: [write-far, told-far] }
-        id: { senderOf: committed-far }
-      explain:
-        en: "{slow}. e4 and e5 are two of five. The third copy is in the other data centre, one way there and one back: {id}'s answer decided."
-        ko: "{slow} 걸려요. e4와 e5는 다섯 중 둘이에요. 세 번째 사본은 건너편에 있어 왕복해야 해요. {id}의 응답이 결정했어요."
-  - stop: { moment: near-ack }
-    focus: [etcd/e5]
+        slow: { between: [again, told-again] }
+      options:
+        - text: { en: As long as before, ko: 아까와 같아요 }
+          if: { fact: slow, below: 20 }
+          because:
+            en: n1 and n2 are only two of five.
+            ko: n1과 n2는 다섯 중 둘뿐이에요.
+        - text: { en: There and back, ko: 먼 곳을 왕복할 만큼 }
+          if: { fact: slow, below: 120 }
+          because:
+            en: In this run it came out differently.
+            ko: 이번 실행에서는 다르게 되었어요.
+        - text: { en: Until n3 is back, ko: n3가 돌아올 때까지 }
+          because:
+            en: Any three will do, and four are running.
+            ko: 어느 셋이든 돼요. 넷이 돌고 있어요.
+  - stop: { moment: told-again }
+    answers: true
+    from: { moment: again, plus: -1us }
+    show: [places, writers, copies, times]
+    fly:
+      - { type: Request, from: etcd/c1, first: 1 }
+      - { type: App, to: etcd/n2, label: x=6, first: 1 }
+      - { type: App, to: etcd/n4, label: x=6, first: 1 }
+      - { type: AppResp, from: etcd/n2, first: 1 }
+      - { type: AppResp, from: etcd/n4, first: 1 }
+      - { type: Response, to: etcd/c1, first: 1 }
     facts:
-      soon: { between: [appended-far, near-ack] }
-    say:
-      en: "e5 answers after {soon}. That makes two of five, and the commit line stays where it is. The near data centre alone is no majority."
-      ko: "e5는 {soon} 만에 응답해요. 그래도 다섯 중 둘이라 커밋 선은 그대로예요. 가까운 데이터센터만으로는 과반수가 아니에요."
-    noteRef: E5
-  - stop: { moment: told-far }
-    focus: [etcd/e4]
+      slow: { between: [again, told-again] }
+    clauses:
+      - en: n2 makes only two.
+        ko: n2까지는 둘뿐이에요.
+        when: { moment: near }
+      - en: "The third copy is far away: there and back, {slow}."
+        ko: "세 번째 사본은 멀리 있어서 왕복에 {slow} 걸려요."
+        when: { moment: told-again }
+    noteRef: E4
+  - stop: { moment: told-again, plus: 1ms }
+    show: [places, writers, times, answers]
     facts:
       quick: { between: [write, told] }
-      slow: { between: [write-far, told-far] }
-    say:
-      en: "{slow} instead of {quick}, with nothing broken. Whoever wants every write agreed on pays the way to the nearest majority, each time."
-      ko: "아무 고장도 없는데 {quick} 대신 {slow} 걸렸어요. 모든 쓰기에 합의하려면, 가장 가까운 과반수까지의 길을 매번 치러야 해요."
+      slow: { between: [again, told-again] }
+    clauses:
+      - en: "{slow} instead of {quick}, for every write from now on."
+        ko: "이제부터 쓰기마다 {quick} 대신 {slow} 걸려요."
+      - en: In Kubernetes every change is such a write.
+        ko: 쿠버네티스의 모든 변경이 이런 쓰기예요.
     noteRef: E4
-focus: etcd/e1
-lanes: [client, raft, log, net]
+closing:
+  takeaway:
+    en: A write is as fast as the nearest majority, not as the slowest member.
+    ko: 쓰기 속도는 가장 느린 멤버가 아니라 가장 가까운 과반수가 정해요.
+  note: E4
+  card:
+    en: That way to a majority is what etcd pays for consistency, with nothing cut.
+    ko: 과반수까지 가는 이 길이, 끊기지 않아도 etcd가 일관성에 치르는 값이에요.
+  challenge:
+    en: Start n3 again and stop both far members. How long do writes take?
+    ko: n3를 다시 켜고 먼 멤버 둘을 멈춰 보세요. 쓰기는 얼마나 걸릴까요?
+  because:
+    en: "A few milliseconds again: the three that are near are a majority by themselves."
+    ko: 다시 몇 ms예요. 가까운 셋만으로 과반수니까요.
+  deeds:
+    - label: { en: "Start n3, stop n4 and n5", ko: "n3 켜고 n4, n5 멈추기" }
+      at: 1200ms
+      after: 8s
+      rests: true
+      actions:
+        - { do: restart, target: n3 }
+        - { do: crash, target: n4 }
+        - { do: crash, target: n5 }
+lanes: [you, etcd]

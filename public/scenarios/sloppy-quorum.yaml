@@ -7,178 +7,224 @@ metadata:
     en: When owners of a key are out of reach, others take its writes. Whether these survive is another choice.
     ko: 키의 주인에게 닿지 못하면 다른 노드가 쓰기를 대신 받아요. 그 값이 살아남는지는 또 다른 선택이에요.
   question:
-    { en: What if others take the write instead?, ko: 다른 멤버가 쓰기를 대신 받으면 어떨까요? }
+    en: What if others take the write instead?
+    ko: 다른 멤버가 쓰기를 대신 받으면 어떨까요?
   topic: etcd
   level: 3
-  minutes: 7
+  minutes: 4
 seed: 42
-until: 18s
-rate: 2
+until: 12s
+rate: 1
 panels: [cap]
 cluster:
   lab:
     nodes: 5
     near: 500us
     jitter: 200us
-    # Three times the same store: once without stand-ins, once with clocks instead of version vectors.
-    # Hints are handed over after 1 s of rest instead of 60 s.
+    # Three times the same store; x belongs to n5, n1 and n2. Hints are handed over after 1 s of rest instead of 60 s.
     lanes:
       - name: strict
-        preset: riak-siblings
+        preset: riak-lww
         set: { sloppy: false, hintReplay: 1s }
-        title: { en: "Strict quorum, version vectors", ko: "엄격한 정족수, 버전 벡터" }
-      - name: vectors
-        preset: riak-siblings
-        set: { hintReplay: 1s }
-        title: { en: "Sloppy quorum, version vectors", ko: "느슨한 정족수, 버전 벡터" }
+        title: { en: Owners only, ko: 주인만 }
       - name: clock
         preset: riak-lww
         set: { hintReplay: 1s }
-        title: { en: "Sloppy quorum, last write wins", ko: "느슨한 정족수, 마지막 쓰기 승리" }
-    workload: { every: 100ms, start: 500ms, stop: 15s, adds: 400ms }
+        title: { en: Stand-ins allowed, ko: 대신 받기 허용 }
+      - name: vectors
+        preset: riak-siblings
+        set: { hintReplay: 1s }
+        title: { en: "Stand-ins, version vectors", ko: "대신 받기, 버전 벡터" }
+    workload:
+      { every: 500ms, reads: 0, readers: [n1, n2, n3, n4], timeout: 400ms, stop: 8s, adds: 500ms }
 timeline:
-  - { at: 4s, name: cut, do: partition, groups: [[n1, n2, n3], [n4, n5]] }
-  - { at: 13s, name: heal, do: heal }
-poster: 12s
+  - { at: 1200ms, name: cut, do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+  - { at: 6200ms, name: heal, do: heal }
+moments:
+  write: { when: { event: { type: Request, from: strict/c5 } } }
+  written: { when: { event: { type: Response, to: strict/c5 } } }
+  noticed: { when: { action: cut }, plus: 1500ms }
+  asked: { when: { event: { type: Request, from: clock/c5 }, after: noticed } }
+  taken: { when: { event: { type: Response, to: clock/c5 }, after: asked } }
+  read: { when: { event: { type: Request, from: clock/c1 }, after: taken } }
+  old: { when: { event: { type: Response, to: clock/c1 }, after: read } }
+  handed: { when: { action: heal }, plus: 2045ms }
+poster: { moment: old, plus: 2ms }
 expect:
-  - { at: 3500ms, path: lab.vectors.verdict.linearizable, equals: true }
-  - { at: 12s, path: lab.strict.B.both.ok, equals: 0 }
-  - { at: 12s, path: lab.strict.B.both.refused, atLeast: 50 }
-  - { at: 12s, path: lab.strict.verdict.linearizable, equals: true }
-  - { at: 12s, path: lab.vectors.A.both.refused, equals: 0 }
-  - { at: 12s, path: lab.vectors.B.both.refused, equals: 0 }
-  - { at: 12s, path: lab.vectors.B.both.ok, atLeast: 100 }
-  - { at: 12s, path: lab.clock.B.both.refused, equals: 0 }
-  - { at: 12s, path: lab.clock.B.both.ok, atLeast: 100 }
-  - { at: 12s, path: lab.vectors.verdict.linearizable, equals: false }
-  - { at: 12s, path: lab.vectors.divergence, atLeast: 2 }
+  - { at: 1100ms, path: lab.clock.verdict.linearizable, equals: true }
+  - { at: 6s, path: lab.strict.B.both.ok, equals: 0 }
+  - { at: 6s, path: lab.strict.B.both.refused, atLeast: 10 }
+  - { at: 6s, path: lab.strict.verdict.linearizable, equals: true }
+  - { at: 6s, path: lab.vectors.B.both.refused, equals: 0 }
+  - { at: 6s, path: lab.vectors.B.both.ok, atLeast: 10 }
+  - { at: 6s, path: lab.clock.B.both.refused, equals: 0 }
+  - { at: 6s, path: lab.clock.B.both.ok, atLeast: 10 }
+  - { at: 6s, path: lab.clock.A.read.stale, atLeast: 10 }
+  - { at: 6s, path: lab.vectors.verdict.linearizable, equals: false }
   - { path: lab.strict.divergence, equals: 1 }
   - { path: lab.vectors.divergence, equals: 1 }
   - { path: lab.clock.divergence, equals: 1 }
-  - { path: lab.strict.lost, equals: 0 }
   - { path: lab.vectors.lost, equals: 0 }
-  - { path: lab.clock.lost, atLeast: 20 }
+  - { path: lab.clock.lost, atLeast: 10 }
+figure: stores
 lesson:
-  - stop: 3s
-    facts:
-      write: { path: lab.vectors.all.write.p50, at: 3s }
-    say:
-      en: "Five machines, and three of them own each key. A write needs two of the three, a read two as well, so they meet. That takes {write} ms for a write, in all lanes alike. Nobody leads."
-      ko: "머신은 다섯, 키마다 주인은 셋이에요. 쓰기도 읽기도 셋 중 둘이면 되니 서로 만나요. 쓰기에 {write} ms, 세 레인이 비슷해요. 리더는 없어요."
+  - stop: { moment: written, plus: 2ms }
+    from: { moment: write, plus: -1ms }
+    show: [first, owners, values, writers, readers]
+    fly:
+      - { type: Request, from: strict/c5, first: 1 }
+      - { type: PUT, to: strict/n1, label: x=5, first: 1 }
+      - { type: PUT, to: strict/n2, label: x=5, first: 1 }
+      - { type: Response, to: strict/c5, first: 1 }
+    clauses:
+      - en: Three of five machines own x.
+        ko: 머신 다섯 중 셋이 x의 주인이에요.
+      - en: "A write needs two of them and so does a read: they always meet."
+        ko: 쓰기에도 읽기에도 둘이 필요하니 꼭 만나요.
+        when: { moment: written, plus: 2ms }
     noteRef: E3
-  - stop: 4s
-    say:
-      en: "Now a cut for all three: n1, n2 and n3 on side A, n4 and n5 on side B. Side B can reach fewer than two owners of x. The second and third lane may ask others to stand in."
-      ko: "이제 세 레인을 똑같이 끊어요. A쪽은 n1, n2, n3, B쪽은 n4, n5예요. B쪽에서 닿는 x의 주인은 둘이 안 돼요. 둘째와 셋째 레인은 다른 노드에 대신 맡길 수 있어요."
+  - stop: { moment: cut, plus: 20ms }
+    from: { moment: cut, plus: -5ms }
+    show: [first, second, names, owners, values, writers, readers]
+    clauses:
+      - en: A cut leaves the writer one owner.
+        ko: 끊기고 나니 쓰는 쪽에는 주인이 하나예요.
+        when: { moment: cut }
     noteRef: E2
     ask:
       kind: choice
       question:
-        {
-          en: Which lanes will have answered clients on side B with ok by 8 s?,
-          ko: 8초까지 B쪽 클라이언트에게 성공이라 답하는 레인은 어디일까요?,
-        }
-      reveal: 8s
+        en: Which store still says “ok” there?
+        ko: 거기서 아직 “ok”라고 하는 저장소는요?
+      reveal: 6s
       facts:
-        a: { path: lab.strict.B.both.ok, at: 8s }
-        b: { path: lab.vectors.B.both.ok, at: 8s }
-        c: { path: lab.clock.B.both.ok, at: 8s }
+        a: { path: lab.strict.B.write.ok, at: 6s }
+        b: { path: lab.clock.B.write.ok, at: 6s }
       options:
-        - text: { en: "None, for B is a minority", ko: "B가 소수라서 어디도 못 해요" }
-          if: { all: [{ fact: a, below: 1 }, { fact: b, below: 1 }, { fact: c, below: 1 }] }
+        - text: { en: Both, ko: 둘 다 }
+          if: { all: [{ fact: a, above: 0 }, { fact: b, above: 0 }] }
           because:
-            en: A sloppy quorum counts any two healthy machines, and B has two.
-            ko: 느슨한 정족수는 건강한 머신 둘이면 돼요. B에는 둘이 있어요.
-        - text: { en: All three, ko: 세 레인 모두 }
-          if: { all: [{ fact: a, above: 0 }, { fact: b, above: 0 }, { fact: c, above: 0 }] }
-          because:
-            en: The first counts owners only, and side B does not have two.
-            ko: 첫째는 주인만 세는데 B쪽에는 주인이 둘이 안 돼요.
-        - text: { en: The two with a sloppy quorum, ko: 느슨한 정족수를 쓰는 두 레인 }
-          if: { all: [{ fact: a, below: 1 }, { fact: b, above: 0 }, { fact: c, above: 0 }] }
+            en: The upper one counts owners only, and finds one.
+            ko: 위쪽은 주인만 세는데, 하나뿐이에요.
+        - text: { en: The one with stand-ins, ko: 대신 받는 쪽만 }
+          if: { fact: b, above: 0 }
           because:
             en: In this run it came out differently.
             ko: 이번 실행에서는 다르게 되었어요.
-        - text: { en: The third only, ko: 셋째 레인만 }
+        - text: { en: Neither, ko: 둘 다 아니에요 }
           because:
-            en: How versions are compared has no say in who may take a write.
-            ko: 버전을 비교하는 방법은 누가 쓰기를 받을지와 상관없어요.
-      explain:
-        en: "On side B the first lane answered {a} requests with ok, the second {b}, the third {c}."
-        ko: "B쪽에서 성공이라 답한 요청은 첫째 {a}건, 둘째 {b}건, 셋째 {c}건이에요."
-  - stop: 8s
-    facts:
-      no: { path: lab.strict.B.both.refused, at: 8s }
-      late: { path: lab.vectors.B.both.timedOut, at: 8s }
-      ok: { path: lab.vectors.B.both.ok, at: 8s }
-    say:
-      en: "The strict lane refused {no} requests on side B before sending anything. In the second, {late} timed out while the owners were still believed alive. Since then stand-ins keep each write as a hint for its owner: {ok} times ok."
-      ko: "엄격한 레인은 B쪽 {no}건을 보내기 전에 거절했어요. 둘째는 주인이 살아 있다고 믿던 동안 {late}건이 시간 초과됐고, 그 뒤로는 대신 받은 노드가 힌트로 보관해요. 성공 {ok}건이에요."
+            en: With stand-ins any two machines will do.
+            ko: 대신 받아도 되면 어느 머신이든 둘이면 돼요.
+  - stop: { moment: taken }
+    answers: true
+    from: { moment: asked, plus: -1ms }
+    show: [first, second, names, owners, values, writers, answers]
+    fly:
+      - { type: Request, from: strict/c5, first: 1 }
+      - { type: Request, from: clock/c5, first: 1 }
+      - { type: PUT, from: clock/n5, to: clock/n4, first: 1 }
+      - { type: ACK, from: clock/n4, first: 1 }
+      - { type: Response, to: clock/c5, first: 1 }
+    clauses:
+      - en: Above, one owner is too few.
+        ko: 위에서는 주인 하나로 모자라요.
+        when: { moment: asked }
+      - en: "Below, n4 stands in: a sloppy quorum."
+        ko: 아래에서는 n4가 대신 받아요. 느슨한 쿼럼이에요.
+        when: { moment: taken }
     noteRef: E2
-  - stop: 11s
-    facts:
-      old: { path: lab.vectors.verdict.stale, at: 11s }
-      read: { path: lab.vectors.verdict.reads, at: 11s }
-      none: { path: lab.strict.verdict.stale, at: 11s }
-    say:
-      en: "Two plus two is more than three, and still {old} of {read} reads in the second lane are stale: writes and reads meet only if they count the same machines. The strict lane has {none}. Available on both sides, or linearizable."
-      ko: "둘 더하기 둘은 셋보다 크지만 둘째 레인은 읽기 {read}번 중 {old}번이 오래된 값이에요. 같은 머신을 세어야 만나니까요. 엄격한 레인은 {none}번이에요."
+  - stop: { moment: old, plus: 2ms }
+    from: { moment: read, plus: -1ms }
+    show: [first, second, names, owners, values, writers, readers, answers]
+    fly:
+      - { type: Request, from: clock/c1, first: 1 }
+      - { type: GET, from: clock/n1, to: clock/n2, first: 1 }
+      - { type: VAL, from: clock/n2, first: 1 }
+      - { type: Response, to: clock/c1, first: 1 }
+    clauses:
+      - en: The reader asks the other two owners.
+        ko: 읽는 쪽은 나머지 두 주인에게 물어요.
+        when: { moment: read }
+      - en: Below, it misses a write that had its “ok”.
+        ko: 아래에서는 “ok”를 받은 쓰기를 놓쳐요.
+        when: { moment: old }
     noteRef: E2
-  - stop: 12500ms
-    facts:
-      two: { path: lab.vectors.divergence, at: 12500ms }
-      three: { path: lab.clock.divergence, at: 12500ms }
-    say:
-      en: "Shortly before the heal: owners of x hold {two} different values in the second lane and {three} in the third. Other clients have been adding elements to a set, on both sides."
-      ko: "연결되기 직전이에요. 주인들의 x는 둘째 레인에서 {two}가지, 셋째에서 {three}가지예요. 그동안 다른 클라이언트들은 양쪽에서 집합에 원소를 넣었어요."
+  - stop: { moment: handed }
+    from: { moment: heal, plus: -5ms }
+    show: [second, names, owners, values]
+    fly:
+      - { type: HINT, from: clock/n4, to: clock/n1, first: 1 }
+    clauses:
+      - en: The link is back.
+        ko: 다시 이어졌어요.
+        when: { moment: heal }
+      - en: The stand-in hands over what it has kept.
+        ko: 대신 받은 머신이 맡아 둔 값을 주인에게 넘겨요.
+        when: { moment: handed }
+    noteRef: E3
+  - stop: { moment: handed, plus: 1ms }
+    show: [second, third, names]
+    clauses:
+      - en: Both sides also added to a list.
+        ko: 양쪽에서 목록에 항목도 더했어요.
+      - en: Above the clock decides; below, writes note what they saw.
+        ko: 위는 시계로 정하고, 아래는 본 것을 적어 둬요.
     noteRef: E3
     ask:
       kind: choice
       question:
-        {
-          en: Where will acknowledged elements be missing once hints are handed over?,
-          ko: "힌트를 다 넘겨준 뒤, 확인된 원소가 사라지는 레인은 어디일까요?",
-        }
-      reveal: 17s
+        en: Where is some lost?
+        ko: 어디서 사라질까요?
+      reveal: 11s
       facts:
-        a: { path: lab.vectors.lost, at: 17s }
-        b: { path: lab.clock.lost, at: 17s }
-        of: { path: lab.clock.acknowledged, at: 17s }
+        a: { path: lab.vectors.lost, at: 11s }
+        b: { path: lab.clock.lost, at: 11s }
       options:
-        - text: { en: Only where the last write wins, ko: 마지막 쓰기가 이기는 레인에서만 }
+        - text: { en: Only above, ko: 위에서만 }
           if: { all: [{ fact: a, below: 1 }, { fact: b, above: 0 }] }
           because:
             en: In this run it came out differently.
             ko: 이번 실행에서는 다르게 되었어요.
-        - text: { en: "In both, for side B was a minority", ko: "B가 소수였으니 둘 다에서요" }
-          if: { all: [{ fact: a, above: 0 }, { fact: b, above: 0 }] }
+        - text: { en: In both, ko: 둘 다에서 }
+          if: { fact: a, above: 0 }
           because:
-            en: Nobody votes on the past here. Version vectors tell that neither side had seen the other, and keep both.
-            ko: 여기서는 지난 일을 표결하지 않아요. 버전 벡터는 서로 못 본 것을 알아채고 둘 다 남겨요.
-        - text:
-            {
-              en: "In neither, for hints are kept until they arrive",
-              ko: "힌트는 닿을 때까지 보관되니 어디에도 없어요",
-            }
+            en: Neither list has seen the other, so below both stay.
+            ko: 두 목록이 서로를 못 봤으니 아래에서는 둘 다 남겨요.
+        - text: { en: Nowhere, ko: 어디서도 안 사라져요 }
           because:
-            en: All hints arrive. Then the two sets are compared by time, and the older is dropped whole.
-            ko: 힌트는 모두 닿아요. 그다음 두 집합의 시각을 비교해 오래된 쪽을 통째로 버려요.
-      explain:
-        en: "With version vectors {a} are missing. Where the last write wins, {b} of {of}."
-        ko: "버전 벡터에서 사라진 것은 {a}개, 마지막 쓰기가 이기는 레인은 {of}개 중 {b}개예요."
-  - stop: 13s
-    say:
-      en: "The network is whole again. Whoever kept a hint hands it over a second after hearing its owner. Until then a read with version vectors may return two values side by side, in the strict lane too. One register cannot explain that, and the checker says so."
-      ko: "다시 이어졌어요. 힌트는 주인의 소식을 들은 지 1초 뒤에 넘겨줘요. 그때까지 버전 벡터를 쓰는 읽기는 값 둘을 함께 줄 수 있어요. 엄격한 레인도요. 레지스터 하나로는 설명이 안 돼요."
+            en: All is handed over. Then the clock drops the older list.
+            ko: 다 넘겨주기는 해요. 그다음 시계가 옛 목록을 버려요.
+  - stop: 11s
+    answers: true
+    show: [second, third, names, lost]
+    clauses:
+      - en: The clock keeps one list and drops the other.
+        ko: 시계는 한 목록만 남기고 다른 것은 버려요.
+        when: 11s
+      - en: Version vectors keep both, to be merged.
+        ko: 버전 벡터는 둘 다 남겨서 합치게 해요.
+        when: 11s
     noteRef: E3
-  - stop: 17s
-    facts:
-      two: { path: lab.vectors.divergence, at: 17s }
-      three: { path: lab.clock.divergence, at: 17s }
-      kept: { path: lab.vectors.lost, at: 17s }
-      lost: { path: lab.clock.lost, at: 17s }
-    say:
-      en: "Values of x among its owners: {two} and {three}. Replicas agree either way; what they agree on differs. Version vectors lost {kept} elements and left merging to whoever reads. The clock lost {lost} and left nothing to do."
-      ko: "주인들의 x는 {two}가지, {three}가지. 사본은 어느 쪽이나 같아졌지만 내용이 달라요. 버전 벡터는 {kept}개를 잃고 합치기를 읽는 쪽에 맡겨요. 시계는 {lost}개를 잃었어요."
-    noteRef: E3
-lanes: [you, strict, vectors, clock]
+closing:
+  takeaway:
+    en: Stand-ins keep a store answering. But readers may miss what was written.
+    ko: 대신 받아 주는 노드 덕분에 계속 답할 수 있어요. 하지만 읽기가 쓴 값을 놓칠 수 있어요.
+  note: E3
+  card:
+    en: "A product is no letter pair: here one setting turns CP into AP."
+    ko: 제품이 글자 둘로 정해지지는 않아요. 여기서는 설정 하나로 CP가 AP가 돼요.
+  challenge:
+    en: Cut off n5 alone. Do stand-ins still help its writer?
+    ko: n5만 따로 끊어 보세요. 대신 받기가 그래도 도움이 될까요?
+  because:
+    en: "No: a write needs two machines, and there is nobody to stand in."
+    ko: 아니요. 쓰기에는 머신 둘이 필요한데 대신 받을 머신이 없어요.
+  deeds:
+    - label: { en: Cut off n5, ko: n5 끊기 }
+      at: 1201ms
+      after: 4s
+      rests: true
+      actions:
+        - { do: heal }
+        - { do: partition, groups: [[n1, n2, n3, n4], [n5]] }
+lanes: [you, strict, clock, vectors]

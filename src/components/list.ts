@@ -39,7 +39,7 @@ import { kubeletNames } from './kubelet/names';
 import { kubeletSeen } from './kubelet/observe';
 import type { KubeletView } from './kubelet/types';
 import { kubeletVerbs } from './kubelet/verbs';
-import type { LaneView, ReaderView } from './laboratory/laneView';
+import type { LaneView, LatencyView, ReaderView } from './laboratory/laneView';
 import { laboratoryNames } from './laboratory/names';
 import { laboratorySeen } from './laboratory/observe';
 import { laboratoryVerbs } from './laboratory/verbs';
@@ -318,6 +318,7 @@ export type ViewObject =
   | ElectionView
   | RevisionsView
   | ReaderView
+  | LatencyView
   | ObjectView
   | ApiServerView
   | ProviderView

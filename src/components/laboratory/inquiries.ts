@@ -15,7 +15,7 @@ import { explainEvent } from '../etcd/explain';
 import { kindOf } from '../machines';
 import { historyText, recordedOperations } from './measure/historyFile';
 import { clientsOf } from './measure/ledger';
-import { readersAt } from './measure/readers';
+import { latenciesAt, readersAt } from './measure/readers';
 import { type PbsSetting, samplePbs, shareUpTo } from './quorums';
 import { type ActorAddress, actorName, parseActor } from './sim/actor';
 import { hearTurns, type Turn } from './sim/replication';
@@ -38,7 +38,8 @@ export const answers = {
   },
   // Its Raft is etcd's and notes the same.
   explainEvent,
-  scenery: (moment) => readersAt(moment).map((reader) => [reader.id, reader] as const),
+  scenery: (moment) =>
+    [...readersAt(moment), ...latenciesAt(moment)].map((one) => [one.id, one] as const),
   actor: charted,
 } satisfies Answers;
 

@@ -48,6 +48,8 @@ export interface LabNodeView {
   readonly term: number | null;
   /** Its own copy of the first key of the workload; several = siblings; empty = never written. */
   readonly values: readonly string[];
+  /** false = that key has its copies elsewhere. */
+  readonly owns?: boolean;
 }
 
 /** One side and kind of operation within the window. */
@@ -171,7 +173,7 @@ export interface LabOperationView {
   readonly event: number;
 }
 
-/** What a client that only reads has heard last: a lesson's picture shows it, under the key of its client. */
+/** What a client that only reads, or only writes, has heard last: a lesson's picture shows it, under the key of its client. */
 export interface ReaderView {
   readonly kind: 'reader';
   /** `lab/etcd/c5`. */
@@ -180,17 +182,30 @@ export interface ReaderView {
   readonly lane: string;
   readonly node: string;
   readonly key: string;
-  /** When it sent the read that is open; null = it waits for nothing. */
+  readonly writes: boolean;
+  /** What the wall clock of its machine is ahead by. */
+  readonly ahead: number;
+  /** When it sent the request that is open; null = it waits for nothing. */
   readonly askedAt: number | null;
-  /** Its last read that has ended; null = none since the network last changed. */
+  /** Its last request that has ended; null = none since the network last changed. */
   readonly heard: {
     readonly outcome: LabRecord['outcome'];
+    /** What it has read or written. */
     readonly value: string | null;
+    readonly sentAt: number;
     /** Microseconds from question to answer, or until it gave up. */
     readonly took: number;
     /** A value that had replaced this one, and whose writer had heard "ok", before the read was sent; null = none. */
     readonly missed: string | null;
   } | null;
+}
+
+/** A store's median latency while the network was last whole; its `point` keeps the one before the first cut. */
+export interface LatencyView {
+  readonly kind: 'latency';
+  /** `latency/etcd`. */
+  readonly id: string;
+  readonly median: number | null;
 }
 
 export type { LabRecord, OpenOperation };

@@ -11,7 +11,7 @@ export const laboratorySeen: Seen = {
   isCrowded: true,
 };
 
-/** A message between nodes, or of a client, in a few words. Only Raft's are told apart: lessons follow no others. */
+/** A message between nodes, or of a client, in a few words. Only those that lessons follow are told apart. */
 function flight(body: Body): FlightWords {
   const { type } = body;
   // Clients and nodes of the laboratory talk in these two.
@@ -24,6 +24,8 @@ function flight(body: Body): FlightWords {
     const { ok, value, error } = body as LabResponse;
     return { type, term: 0, label: ok ? (value ?? '') : error, reject: !ok };
   }
+  // Raft has a `Vote`, too; this one is of a two-phase commit.
+  if ('yes' in body) return { type, term: 0, label: '', reject: body.yes !== true };
   if (!isRaftMessage(body)) return { type, term: 0, label: copyIn(body), reject: false };
   const { term = 0, reject = false, context } = body;
   // Of a read the type says it all.
@@ -38,10 +40,22 @@ function readerIn(context: string): string {
 
 /** What a replica is sent: `x=475`; '' = something else. */
 function copyIn(body: Body): string {
-  if (!('key' in body) || !('versions' in body) || !Array.isArray(body.versions)) return '';
-  const content: unknown = body.versions[0]?.content;
-  return typeof content === 'string' ? `${body.key}=${content}` : '';
+  const { key, versions, write, entries } = body as Body & Copy;
+  const put = write ?? entries?.find(({ op }) => op === 'put');
+  const value = put?.value ?? versions?.[0]?.content;
+  const name = put?.key ?? key;
+  return name !== undefined && typeof value === 'string' ? `${name}=${value}` : '';
 }
+
+/** Each protocol has its own way to carry a value. */
+interface Copy {
+  readonly key?: string;
+  readonly versions?: readonly { readonly content: unknown }[];
+  readonly write?: Put;
+  readonly entries?: readonly Put[];
+}
+
+type Put = Readonly<Record<'op' | 'key' | 'value', string>>;
 
 /**
  * An event of the laboratory. Its timeline is about what clients heard and who leads; thousands of messages

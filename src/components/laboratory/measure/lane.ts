@@ -189,7 +189,7 @@ function viewNode(
   const protocol = protocolOfLane(lane);
   const id = peer(lane.name, name);
   const state = world.entities.get(id)?.state;
-  const { owns: _owns, ...replica } = protocol.replica(state, lab.workload.keys[0] ?? 'x', at);
+  const replica = protocol.replica(state, lab.workload.keys[0] ?? 'x', at);
   return { id, name, side, status: protocol.status(state), ...replica };
 }
 

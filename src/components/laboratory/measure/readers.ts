@@ -1,15 +1,15 @@
 import type { Moment } from '../../contract';
-import type { LabRecord, ReaderView } from '../laneView';
+import type { LabRecord, LatencyView, ReaderView } from '../laneView';
 import { shortName } from '../sim/replication';
 import type { LabClientState } from '../sim/workloadTypes';
+import { rankOf, stretchOf } from './counts';
 import { clientsOf } from './ledger';
+import { timesOf } from './point';
 
-/** The clients that only read, with what each has heard last. */
-export function readersAt({
-  history,
-  world,
-  at,
-}: Pick<Moment, 'history' | 'world' | 'at'>): readonly ReaderView[] {
+type Then = Pick<Moment, 'history' | 'world' | 'at'>;
+
+/** The clients that only read or only write, with what each has heard last. */
+export function readersAt({ history, world, at }: Then): readonly ReaderView[] {
   const { cluster, cuts } = history.watched;
   const { lab } = cluster;
   if (lab === null) return [];
@@ -18,7 +18,7 @@ export function readersAt({
   return lab.lanes.flatMap((lane) => {
     const clients = clientsOf(world, lab, lane, 'c');
     return clients
-      .filter(({ spec }) => spec.reads === 1)
+      .filter(({ spec }) => spec.reads === 1 || spec.reads === 0)
       .map((client): ReaderView => {
         const { spec, open } = client;
         return {
@@ -27,10 +27,25 @@ export function readersAt({
           lane: lane.name,
           node: shortName(spec.node),
           key: spec.keys[0] ?? 'x',
+          writes: spec.reads === 0,
+          ahead: lab.clocks[shortName(spec.node)] ?? 0,
           askedAt: open?.call ?? null,
           heard: heardBy(client, clients, since),
         };
       });
+  });
+}
+
+/** Of each store, over the last stretch without a cut. */
+export function latenciesAt({ history, world, at }: Then): readonly LatencyView[] {
+  const { cluster, cuts } = history.watched;
+  const { lab } = cluster;
+  if (lab === null) return [];
+  const from = cuts.findLast(({ to }) => to !== null && to <= at)?.to ?? 0;
+  const to = Math.min(at, (cuts.find((cut) => cut.from >= from)?.from ?? at + 1) - 1);
+  return lab.lanes.map((lane) => {
+    const asked = clientsOf(world, lab, lane, 'c').map((client) => stretchOf(client, from, to));
+    return { kind: 'latency', id: `latency/${lane.name}`, median: rankOf(timesOf(asked), 0.5) };
   });
 }
 
@@ -43,8 +58,8 @@ function heardBy(
   // What was heard before a cut says nothing about the network as it is now.
   if (last === undefined || last.call < since) return null;
   const { outcome, value, ret, call } = last;
-  const missed = outcome === 'ok' ? missedBy(last, clients) : null;
-  return { outcome, value, took: ret - call, missed };
+  const missed = outcome === 'ok' && last.f === 'read' ? missedBy(last, clients) : null;
+  return { outcome, value: valueIn(last) ?? value, sentAt: call, took: ret - call, missed };
 }
 
 /**

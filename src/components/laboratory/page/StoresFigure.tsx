@@ -6,6 +6,8 @@ import { printDuration } from '../../../ui/narration';
 import type { FigureProps, NumbersOf } from '../../panel';
 import type { LaneView, ReaderView } from '../laneView';
 import { drawStory } from './drawStory';
+import { drawPlane } from './Plane';
+import { layoutPlane } from './planeLayout';
 import { readLab, sidesOf } from './sentences';
 import { layoutStory } from './storyLayout';
 import { STORY_TEXTS } from './storyTexts';
@@ -19,6 +21,7 @@ export default function StoresFigure(props: FigureProps) {
   const others = [...instant.objects.values()];
   const readers = others.filter((object): object is ReaderView => object.kind === 'reader');
   const flights = others.filter((object) => object.kind === 'flight');
+  if (show.has('plane')) return <Points {...props} lanes={shown} />;
   return (
     <div className={`cap story ${variant}`} lang={lang} style={{ paddingTop: room.y }}>
       {shown.map((lane, position) => (
@@ -40,8 +43,53 @@ export default function StoresFigure(props: FigureProps) {
   );
 }
 
-/** Of two kinds of reads a step may need only one. */
-function isShown({ protocol }: LaneView, show: ReadonlySet<string>): boolean {
+/** The panel's plane, in a lesson's size. A point that has moved since the first cut shows where it came from. */
+function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
+  const { instant, room, variant, selection, lang, onSelect } = props;
+  const { axes, someOld } = STORY_TEXTS[lang];
+  const scale = variant === 'article' ? 1.1 : 1.6;
+  const lanes = props.lanes.map((lane): LaneView => {
+    const { latency, answered, stale } = lane.point;
+    const now = instant.objects.get(`latency/${lane.name}`);
+    const trail = latency === null || answered === null ? [] : [{ latency, answered }];
+    return {
+      ...lane,
+      title: { ...lane.title, [lang]: `${lane.title[lang]}${stale ? ` ${someOld}` : ''}` },
+      point: { ...lane.point, latency: now?.kind === 'latency' ? now.median : latency, trail },
+    };
+  });
+  const marks = layoutPlane({
+    lanes,
+    view: 'pacelc',
+    width: room.width / scale,
+    height: (room.height - AXIS) / scale,
+    selection,
+    lang,
+    texts: { ...allTexts[lang].plane, ...axes },
+  });
+  return (
+    <div className={`cap points ${variant}`} style={{ padding: `${room.y}px ${room.x}px` }}>
+      <p>{axes.answered}</p>
+      <Drawing
+        className="cap-scatter"
+        caption={`${axes.answered}, ${axes.latency}`}
+        marks={marks}
+        draw={drawPlane}
+        scale={scale}
+        onSelect={onSelect}
+      />
+    </div>
+  );
+}
+
+/** Pixels for the name of the upright axis above the plane, and for air under it. */
+const AXIS = 64;
+
+const ROWS = ['first', 'second', 'third'];
+
+/** A step may need only some of the stores, or of two kinds of reads only one. */
+function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>): boolean {
+  if (ROWS.some((row) => show.has(row))) return show.has(ROWS[order] ?? '');
   if (!show.has('strict') && !show.has('local')) return true;
   const isStrict = 'reads' in protocol && protocol.reads === 'linearizable';
   return show.has(isStrict ? 'strict' : 'local');

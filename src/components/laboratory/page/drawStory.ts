@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { attrs, type Layer, layer, say } from '../../../ui/svg';
 import { drawGrounds, drawLinks, drawNodes } from './drawStrip';
-import type { ReaderMark, StoryMarks } from './storyLayout';
+import type { ReaderMark, StoryMarks, WordMark } from './storyLayout';
 import type { WayMark } from './storyWays';
 
 /** Joins a store of a lesson to SVG: the panel's row of nodes, with what the lesson puts around it. */
@@ -29,12 +29,7 @@ function drawPlaces(root: Layer, { places, distances, rules }: StoryMarks): void
       height: ({ height }) => height,
       rx: 8,
     });
-  root
-    .selectAll('text')
-    .data(distances)
-    .join('text')
-    .call(attrs, { x: ({ x }) => x, y: ({ y }) => y, 'text-anchor': 'middle' })
-    .call(say, ({ text }) => text);
+  drawWords(root, 'distance', distances);
   root
     .selectAll('path')
     .data(rules)
@@ -152,7 +147,7 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
     .call(say, ({ text }) => text);
 }
 
-function drawSaid(root: Layer, { title, letters, fate }: StoryMarks): void {
+function drawSaid(root: Layer, { title, letters, fate, clocks }: StoryMarks): void {
   const head = root
     .selectAll('text.title')
     .data([title])
@@ -165,12 +160,17 @@ function drawSaid(root: Layer, { title, letters, fate }: StoryMarks): void {
     .call(attrs, { x: ({ x }) => x, y: ({ y }) => y });
   head.select('.store').call(say, ({ text }) => text);
   head.select('.letters').call(say, () => letters);
+  drawWords(root, 'fate', fate === null ? [] : [fate]);
+  drawWords(root, 'clock', clocks);
+}
+
+function drawWords(root: Layer, name: string, words: readonly WordMark[]): void {
   root
-    .selectAll('text.fate')
-    .data(fate === null ? [] : [fate])
+    .selectAll(`text.${name}`)
+    .data(words)
     .join('text')
     .call(attrs, {
-      class: ({ tone }) => `fate ${tone}`,
+      class: ({ tone = '' }) => `${name} ${tone}`,
       x: ({ x }) => x,
       y: ({ y }) => y,
       'text-anchor': 'middle',

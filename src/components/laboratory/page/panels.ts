@@ -13,20 +13,29 @@ export const laboratory = panel({
   load: () => import('./LaboratoryPanel'),
 });
 
-/** The same stores as a lesson's picture: a row of machines each, with who reads at its ends. */
+/** The same stores as a lesson's picture: a row of machines each, with who reads or writes at its ends. */
 export const stores = figure({
   name: 'stores',
   layers: [
     'names',
     'strict',
     'local',
+    'first',
+    'second',
+    'third',
     'places',
     'readers',
+    'writers',
     'values',
+    'owners',
+    'copies',
+    'clocks',
     'answers',
     'times',
     'letters',
     'lost',
+    'stale',
+    'plane',
   ],
   asks: 'below',
   load: () => import('./StoresFigure'),

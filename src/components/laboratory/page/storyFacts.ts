@@ -16,7 +16,7 @@ interface Fact {
 const NOTICED = 20_000;
 
 export function factOf(
-  { askedAt, heard, key }: ReaderView,
+  { askedAt, heard, key, writes, ahead }: ReaderView,
   {
     words,
     at,
@@ -30,11 +30,11 @@ export function factOf(
     readonly show: ReadonlySet<string>;
   },
 ): Fact | null {
-  // Who has given up and asks again is still without an answer.
-  if (heard?.outcome !== 'info' && askedAt !== null && at - askedAt >= NOTICED)
+  // Who has given up or was refused, and asks again, is no better off.
+  if ((heard?.outcome ?? 'ok') === 'ok' && askedAt !== null && at - askedAt >= NOTICED)
     return { tone: 'plain', head: words.waits, lines: [inTens(at - askedAt)] };
   if (heard === null || !(isHeard || show.has('answers'))) return null;
-  const { outcome, value, took, missed } = heard;
+  const { outcome, value, sentAt, took, missed } = heard;
   if (outcome === 'info')
     return { tone: 'bad', head: words.silence, lines: [words.gaveUp(printSpan(took))] };
   if (outcome === 'fail') return { tone: 'bad', head: words.refused, lines: [] };
@@ -47,6 +47,11 @@ export function factOf(
       head: took < 1_000 ? words.atOnce : inMillis(took),
       lines: [had],
     };
+  if (writes) {
+    // A write is stamped by the machine beside its writer, which it reaches in no time.
+    const stamp = words.stamped(inMillis(sentAt + ahead));
+    return { tone: 'plain', head: '“ok”', lines: show.has('clocks') ? [`${had},`, stamp] : [had] };
+  }
   return missed === null
     ? { tone: 'plain', head: words.answers, lines: [had] }
     : { tone: 'old', head: words.old, lines: words.missed(had, missed) };
@@ -72,6 +77,15 @@ export function fateOf(
   return lost > 0
     ? { tone: 'bad', text: words.lost(printCount(lost), all) }
     : { tone: 'plain', text: words.keptAll(all) };
+}
+
+/** How many of its answers the checker has found old. */
+export function staleOf({ verdict }: LaneView, words: StoryTexts): ReturnType<typeof fateOf> {
+  const { stale, reads } = verdict;
+  return {
+    tone: stale > 0 ? 'old' : 'plain',
+    text: words.stale(printCount(stale), printCount(reads)),
+  };
 }
 
 /** What the last cut has shown of a store; '' = neither, both, or nothing to tell it by. */

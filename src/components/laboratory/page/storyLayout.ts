@@ -1,14 +1,14 @@
 import type { LatencyModel, NetworkView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import type { LaneView, ReaderView } from '../laneView';
-import { factOf, fateOf, lettersOf, type Tone } from './storyFacts';
+import { factOf, fateOf, inMillis, lettersOf, staleOf, type Tone } from './storyFacts';
 import type { StoryTexts } from './storyTexts';
-import { layoutWays, type WayMark } from './storyWays';
-import { layoutStrip, type StripForm, type StripMarks } from './stripLayout';
+import { isConfirmation, layoutWays, type WayMark } from './storyWays';
+import { layoutStrip, type NodeMark, type StripForm, type StripMarks } from './stripLayout';
 import type { CapTexts } from './texts';
 
 /**
- * A store as a lesson shows it: the panel's row of nodes in the lesson's size, and around it whoever reads there, what
+ * A store as a lesson shows it: the panel's row of nodes in the lesson's size, and around it whoever asks there, what
  * they have heard, and the messages that the step follows. CSS pixels.
  */
 export interface StoryMarks extends StripMarks {
@@ -19,16 +19,19 @@ export interface StoryMarks extends StripMarks {
   readonly rules: readonly { readonly from: number; readonly to: number }[];
   readonly places: readonly PlaceMark[];
   readonly distances: readonly WordMark[];
+  /** What each machine's wall clock shows. */
+  readonly clocks: readonly WordMark[];
   readonly readers: readonly ReaderMark[];
   readonly ways: readonly WayMark[];
   /** One fact about the whole store; null = none. */
-  readonly fate: (WordMark & { readonly tone: Tone }) | null;
+  readonly fate: WordMark | null;
 }
 
 export interface WordMark {
   readonly x: number;
   readonly y: number;
   readonly text: string;
+  readonly tone?: Tone;
 }
 
 interface PlaceMark {
@@ -65,7 +68,10 @@ interface FactMark {
 }
 
 export interface StoryInput
-  extends Pick<FigureProps, 'size' | 'room' | 'variant' | 'show' | 'landed' | 'still' | 'lang'> {
+  extends Pick<
+    FigureProps,
+    'size' | 'room' | 'variant' | 'show' | 'ever' | 'landed' | 'still' | 'lang'
+  > {
   readonly lane: LaneView;
   /** Among the stores that are shown, and how many they are. */
   readonly position: number;
@@ -82,10 +88,14 @@ export interface StoryInput
 export function layoutStory(input: StoryInput): StoryMarks {
   const { lane, position, network, show, room, size, selection, texts, words, lang } = input;
   const places = show.has('places') ? placesOf(lane, network) : [];
-  const readers = atEnds(lane, input.readers).filter(({ node }) => !isNextDoor(lane, places, node));
+  // Room is kept for whoever is seen in any step.
+  const readers = atEnds(lane, input.readers).filter(
+    (one) =>
+      (input.ever ?? show).has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
+  );
   const measures = measuresOf(input, readers, places);
   const { form, top, isSmall } = measures;
-  const key = readers[0]?.key ?? 'x';
+  const key = input.readers[0]?.key ?? 'x';
   const strip = layoutStrip({
     lane,
     network,
@@ -95,15 +105,15 @@ export function layoutStory(input: StoryInput): StoryMarks {
     texts,
     form,
   });
-  const nodes = strip.nodes.map((node) => ({
-    ...node,
-    // A phone has no room for the name of the key under each node.
-    value: !show.has('values') ? '' : isSmall ? node.value.slice(key.length + 1) : node.value,
-  }));
-  const boxes = show.has('readers')
-    ? readers.map((reader) => readerMark(reader, { ...strip, nodes }, input, measures))
-    : [];
-  const fate = show.has('lost') ? fateOf(lane, words) : null;
+  const nodes = strip.nodes.map((node) => storyNode(node, input, isSmall));
+  const boxes = readers
+    .filter((one) => show.has(layerOf(one)))
+    .map((reader) => readerMark(reader, { ...strip, nodes }, input, measures));
+  const fate = show.has('lost')
+    ? fateOf(lane, words)
+    : show.has('stale')
+      ? staleOf(lane, words)
+      : null;
   return {
     ...strip,
     nodes,
@@ -116,7 +126,17 @@ export function layoutStory(input: StoryInput): StoryMarks {
       to: Math.min(room.x + room.width, x + width),
     })),
     places: places.map((names) => placeMark(names, nodes, form)),
-    distances: distancesOf(places, nodes, network, form),
+    distances: strip.cuts.length > 0 ? [] : distancesOf(places, nodes, network, form),
+    clocks: (show.has('clocks') ? nodes : []).map(({ name, x, y, r }) => {
+      const ahead = input.readers.find(({ node }) => node === name)?.ahead ?? 0;
+      const text = inMillis(input.at + ahead);
+      return {
+        x,
+        y: y - r - 12,
+        text: isSmall ? text.replace(/\s.*/, '') : text,
+        tone: ahead === 0 ? 'plain' : 'bad',
+      };
+    }),
     readers: boxes,
     ways: layoutWays({
       ...input,
@@ -129,6 +149,29 @@ export function layoutStory(input: StoryInput): StoryMarks {
     }),
     fate: fate && { ...fate, x: room.x + room.width / 2, y: measures.fact },
   };
+}
+
+const layerOf = ({ writes }: ReaderView) => (writes ? 'writers' : 'readers');
+
+/** Under a machine stands its copy, or that it has confirmed a write; one that keeps no copy is dashed. */
+function storyNode(
+  node: NodeMark,
+  { lane, show, landed, words }: StoryInput,
+  isSmall: boolean,
+): NodeMark {
+  const { owns, role } = lane.nodes.find(({ id }) => id === node.id) ?? {};
+  if (show.has('owners') && (owns === false || role === 'gateway'))
+    return { ...node, look: 'asks', value: role === 'keepingHints' ? words.standsIn : '' };
+  if (show.has('copies')) {
+    // Who sends a write around has it.
+    const has = landed.some((one) =>
+      isConfirmation(one) ? one.from === node.id : one.type === 'Request' && one.to === node.id,
+    );
+    return { ...node, value: has ? '✓' : '', isBehind: false };
+  }
+  // A phone has no room for the name of the key under each node.
+  const value = isSmall ? node.value.replace(/^.*?=/, '') : node.value;
+  return { ...node, value: show.has('values') ? value : '' };
 }
 
 /** The rows of nodes are as wide as what stands beside them allows. */
@@ -145,7 +188,7 @@ const BOX = { width: 88, height: 48 };
 const SMALL_BOX = { width: 52, height: 32 };
 
 function measuresOf(
-  { room, size, position, count, variant }: StoryInput,
+  { room, size, position, count, variant, lane, ever }: StoryInput,
   readers: readonly ReaderView[],
   places: StripForm['places'],
 ): Measures {
@@ -155,19 +198,22 @@ function measuresOf(
   const box = isSmall ? SMALL_BOX : BOX;
   const r = isSmall ? 17 : own < 250 ? 28 : 32;
   const top = isSmall ? 26 : Math.max(30, own * (count > 1 ? 0.14 : 0.1));
-  const y = places.length > 1 ? own * 0.5 : top + r + (isSmall ? 12 : own * 0.13);
+  const y =
+    places.length > 1
+      ? own * 0.5
+      : top + r + (isSmall ? (ever?.has('clocks') ? 36 : 12) : own * 0.13);
   // What reads at one end only leaves the other one to the nodes, and what it hears needs the room beside them.
   const beside = isSmall ? box.width + 8 : room.width * (readers.length > 1 ? 0.2 : 0.27);
-  const [first, last] = [readers[0], readers.at(-1)];
-  const isLeft = readers.length > 1 || first === undefined;
+  const besideOf = (end: number) =>
+    readers.some(({ node }) => node === lane.nodes.at(end)?.name) ? beside : 0;
   return {
     form: {
       height: isLast ? size.height - room.y - own * position : own,
       cut: isSmall ? 12 : 24,
       y,
       r,
-      from: room.x + (isLeft ? beside : 0),
-      to: room.x + room.width - (last === undefined ? 0 : beside),
+      from: room.x + besideOf(0),
+      to: room.x + room.width - besideOf(-1),
       isStory: true,
       places,
     },
@@ -204,14 +250,19 @@ function readerMark(
   const border = cuts[0]?.x ?? room.x + room.width / 2;
   const isHeard = landed.some(({ type, to }) => type === 'Response' && to === reader.id);
   const said = factOf(reader, { words, at, isHeard, show });
+  const text = reader.writes ? words.writer : words.reader;
   return {
     id: reader.id,
     x,
     y: form.y - box.height / 2,
     ...box,
-    text: words.reader,
+    text,
     selected: selection === reader.id,
-    label: words.readerAt(reader.node, said === null ? '' : [said.head, ...said.lines].join(' ')),
+    label: words.readerAt(
+      text,
+      reader.node,
+      said === null ? '' : [said.head, ...said.lines].join(' '),
+    ),
     link: isLeft ? { from: x + box.width, to: edge } : { from: edge, to: x },
     fact: said && {
       ...said,

@@ -3,9 +3,10 @@ import type { Lang } from '../../../store/view';
 /** What a lesson's picture says of its stores and readers. Numbers come with their units. */
 export interface StoryTexts {
   readonly reader: string;
+  readonly writer: string;
   readonly caption: (title: string) => string;
-  /** Of a reader that is not selected, for those who do not see the picture. */
-  readonly readerAt: (node: string, heard: string) => string;
+  /** Of a client that is not selected, for those who do not see the picture. */
+  readonly readerAt: (who: string, node: string, heard: string) => string;
   readonly letters: Readonly<Record<'CP' | 'AP', string>>;
   readonly answers: string;
   readonly atOnce: string;
@@ -15,6 +16,13 @@ export interface StoryTexts {
   readonly refused: string;
   readonly old: string;
   readonly missed: (had: string, newest: string) => readonly [string, string];
+  /** Under a machine that keeps a write for its owner. */
+  readonly standsIn: string;
+  readonly stamped: (time: string) => string;
+  readonly stale: (old: string, all: string) => string;
+  /** Behind the name of a point on the plane. */
+  readonly someOld: string;
+  readonly axes: { readonly latency: string; readonly answered: string };
   readonly lost: (lost: string, all: string) => string;
   readonly keptAll: (all: string) => string;
   /** On messages between members: a leader's question before it answers a read, and what it hears. */
@@ -29,8 +37,9 @@ export interface StoryTexts {
 export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
   en: {
     reader: 'reader',
-    caption: (title) => `${title}: its machines and who reads there`,
-    readerAt: (node, heard) => `reader beside ${node}${heard === '' ? '' : `: ${heard}`}`,
+    writer: 'writer',
+    caption: (title) => `${title}: its machines and who asks there`,
+    readerAt: (who, node, heard) => `${who} beside ${node}${heard === '' ? '' : `: ${heard}`}`,
     letters: { CP: 'consistent: CP', AP: 'available: AP' },
     answers: 'answers',
     atOnce: 'at once',
@@ -40,6 +49,11 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
     refused: 'refused',
     old: 'old answer',
     missed: (had, newest) => [`${had},`, `but ${newest} was written`],
+    standsIn: 'stands in',
+    stamped: (time) => `stamp ${time}`,
+    stale: (old, all) => `${old} of ${all} answers are old`,
+    someOld: '(some old)',
+    axes: { latency: 'usual wait without a cut', answered: 'answered under a cut' },
     lost: (lost, all) => `${lost} of ${all} writes are gone`,
     keptAll: (all) => `all ${all} writes are there`,
     stillLeader: 'still leader?',
@@ -50,8 +64,9 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
   },
   ko: {
     reader: '읽는 쪽',
-    caption: (title) => `${title}: 머신과 읽는 쪽`,
-    readerAt: (node, heard) => `${node} 옆의 읽는 쪽${heard === '' ? '' : `: ${heard}`}`,
+    writer: '쓰는 쪽',
+    caption: (title) => `${title}: 머신과 클라이언트`,
+    readerAt: (who, node, heard) => `${node} 옆의 ${who}${heard === '' ? '' : `: ${heard}`}`,
     letters: { CP: '일관성: CP', AP: '가용성: AP' },
     answers: '답해요',
     atOnce: '바로',
@@ -61,6 +76,11 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
     refused: '거절당했어요',
     old: '오래된 답',
     missed: (had, newest) => [`${had},`, `그런데 ${newest}까지 쓰였어요`],
+    standsIn: '대신 받음',
+    stamped: (time) => `찍힌 시각 ${time}`,
+    stale: (old, all) => `답 ${all}개 중 ${old}개가 낡았어요`,
+    someOld: '(일부 낡음)',
+    axes: { latency: '평소에 기다리는 시간', answered: '끊겼을 때 답한 비율' },
     lost: (lost, all) => `쓴 값 ${all}개 중 ${lost}개가 사라졌어요`,
     keptAll: (all) => `쓴 값 ${all}개가 모두 남았어요`,
     stillLeader: '아직 리더?',

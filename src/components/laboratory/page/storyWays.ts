@@ -165,15 +165,23 @@ function pathTo(way: Way, share: number): string {
 
 /** Also what a follower passes on, and what a leader asks before it answers. */
 function isQuestion({ type, label }: FlightView): boolean {
-  return type === 'ReadIndex' || type === 'Heartbeat' || (type === 'Request' && label === '');
+  return ['ReadIndex', 'Heartbeat', 'GET'].includes(type) || (type === 'Request' && label === '');
+}
+
+/** A machine says that it has a write, in each protocol's word. */
+export function isConfirmation({ type, label, reject }: FlightView): boolean {
+  return !reject && (['AppResp', 'Appended', 'ACK'].includes(type) || (type === 'Vote' && !label));
 }
 
 /** What a message carries, as the sentence calls it; '' = a plain dot. */
-function wordsOf({ type, label, reject }: FlightView, { key, lane, words }: WaysInput): string {
+function wordsOf(flight: FlightView, { key, lane, words }: WaysInput): string {
+  const { type, label, reject } = flight;
+  if (isConfirmation(flight)) return '✓';
   switch (type) {
     case 'Request':
       return label === '' ? `${key}?` : label;
     case 'ReadIndex':
+    case 'GET':
       return `${key}?`;
     case 'Response':
       return reject ? '' : label === '' ? 'ok' : `${key}=${label}`;

@@ -124,21 +124,22 @@ export function layoutStrip(input: StripInput): StripMarks {
     const ground = each * own.length;
     const last = i === sides.length - 1 && i > 0;
     const place = { ...input, form, each };
-    grounds.push(
-      isStory
-        ? storyGround(side, { x, ground, isFirst: i === 0, isLast: i === sides.length - 1 }, place)
-        : groundMark(side, { x, ground, last }, input),
-    );
+    const first = nodes.length;
     own.forEach((node, k) => {
       const before = form.places.findIndex((names) => names.includes(node.name));
       nodes.push(nodeMark(node, x + each * (k + 0.5 + APART * Math.max(0, before)), place));
     });
+    const mark = groundMark(side, { x, ground, last }, input);
+    grounds.push(isStory ? { ...mark, ...BARE, x: edgeBefore(nodes, first, cut) } : mark);
     x += ground + (isStory ? 0 : cut);
   }
   return {
     width,
     height: form.height,
-    grounds,
+    // In a lesson each reaches to the next cut, or to the edge of the stage.
+    grounds: grounds.map((one, i) =>
+      isStory ? { ...one, width: (grounds[i + 1]?.x ?? width + cut) - cut - one.x } : one,
+    ),
     cuts: grounds
       .slice(1)
       .map((ground) => ({ id: ground.id, x: ground.x - cut / 2, scale: isStory ? cut / 15 : 1 })),
@@ -167,21 +168,13 @@ function groundMark(
   };
 }
 
-/** Up to the cut, or to the edge of the stage: what is said of a side stands at its reader. */
-function storyGround(
-  id: string,
-  at: {
-    readonly x: number;
-    readonly ground: number;
-    readonly isFirst: boolean;
-    readonly isLast: boolean;
-  },
-  { width, form: { cut } }: Formed,
-): GroundMark {
-  const from = at.isFirst ? 0 : at.x + cut / 2;
-  const to = at.isLast ? width : at.x + at.ground - cut / 2;
-  const none = { hatched: false, letter: '', textX: 0, anchor: 'start', words: [] } as const;
-  return { id, x: from, width: to - from, ...none };
+/** In a lesson what is said of a side stands at its client. */
+const BARE = { hatched: false, letter: '', words: [] } as const;
+
+/** Where the ground begins whose first node this is: a cut runs midway between two. */
+function edgeBefore(nodes: readonly NodeMark[], first: number, cut: number): number {
+  const [left, right] = [nodes[first - 1], nodes[first]];
+  return left === undefined || right === undefined ? 0 : (left.x + right.x + cut) / 2;
 }
 
 function nodeMark(
