@@ -110,7 +110,7 @@ const OPENS = {
   ],
   'a laboratory': [
     ['laboratory', 'network'],
-    ['Stage', 'laboratoryPanel'],
+    ['Lesson', 'laboratoryFigure'],
   ],
 };
 const largest = readdirSync('public/scenarios')

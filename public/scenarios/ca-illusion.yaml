@@ -60,7 +60,7 @@ expect:
   - { path: lab.fenced.verdict.linearizable, equals: true }
 figure: stores
 lesson:
-  - stop: { moment: agreed }
+  - stop: { moment: agreed, plus: 3ms }
     from: 499ms
     show: [first, second, names, owners, writers, values, answers]
     fly:

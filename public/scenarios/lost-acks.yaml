@@ -24,7 +24,7 @@ cluster:
     lanes:
       - name: open
         preset: redis-sentinel-5s
-        title: { en: One machine may say “ok”, ko: 한 대가 “ok” 해도 됨 }
+        title: { en: One machine may say “ok”, ko: 한 대만으로 “ok” }
       - name: majority
         preset: mongodb-5
         title: { en: A majority must, ko: 과반수가 있어야 “ok” }
@@ -69,10 +69,10 @@ lesson:
     clauses:
       - en: "{gap} without a link once cost GitHub a day."
         ko: "{gap} 끊긴 탓에 GitHub는 하루를 고생했어요."
-      - en: Two stores will get a cut as long.
+      - en: We cut two stores for as long.
         ko: 두 저장소를 그만큼 끊어 볼 거예요.
     noteRef: E3
-  - stop: { moment: agreed }
+  - stop: { moment: agreed, plus: 1ms }
     show: [first, second, names, writers]
     fly:
       - { type: Request, from: open/c1, first: 1 }
@@ -84,10 +84,10 @@ lesson:
       - { type: Appended, from: majority/n3, first: 1 }
       - { type: Response, to: majority/c1, first: 1 }
     clauses:
-      - en: Writes go to the primary, n1. Above it says “ok” alone.
-        ko: 쓰기는 프라이머리 n1이 받아요. 위에서는 혼자 “ok” 해요.
+      - en: Writes go to the primary, n1. Above, it says “ok” alone.
+        ko: 쓰기는 프라이머리 n1이 받아요. 위에서는 혼자 “ok”라고 해요.
         when: { moment: alone }
-      - en: Below it waits for a majority.
+      - en: Below, it waits for a majority.
         ko: 아래에서는 과반수를 기다려요.
         when: { moment: agreed }
     noteRef: E4
@@ -100,10 +100,10 @@ lesson:
       - { type: Response, to: open/c1, first: 1 }
       - { type: Append, to: majority/n2, label: x=11, first: 1 }
     clauses:
-      - en: n1 is cut off. Above it goes on saying “ok”.
+      - en: n1 is cut off. Above, it goes on saying “ok”.
         ko: n1이 끊겨요. 위에서는 계속 “ok”라고 해요.
         when: { moment: promised }
-      - en: Below it cannot.
+      - en: Below, it cannot.
         ko: 아래에서는 그럴 수 없어요.
         when: { moment: silent }
     noteRef: E2
@@ -158,8 +158,8 @@ lesson:
       - en: n1 follows the new primary and throws its own writes away.
         ko: n1은 새 프라이머리를 따르며 자기 쓰기를 버려요.
         when: 49s
-      - en: "Above, {gone} had heard “ok”."
-        ko: "위에서는 {gone}개가 “ok”를 받았었어요."
+      - en: "Above, it had said “ok” to {gone} of them."
+        ko: "위에서는 그중 {gone}개에 “ok”라고 했었어요."
         when: 49s
     noteRef: E3
 closing:

@@ -122,7 +122,7 @@ lesson:
         away: { path: lab.etcd.all.read.p50, at: 11900ms }
         up: { path: lab.etcd.answered, at: 15s }
       options:
-        - text: { en: "Right: slower", ko: "오른쪽, 느려져요" }
+        - text: { en: To the right, ko: 오른쪽으로 }
           if: { all: [{ fact: away, above: 20 }, { fact: up, above: 0.55 }] }
           because:
             en: In this run it came out differently.

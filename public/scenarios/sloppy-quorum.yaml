@@ -142,8 +142,8 @@ lesson:
       - { type: VAL, from: clock/n2, first: 1 }
       - { type: Response, to: clock/c1, first: 1 }
     clauses:
-      - en: The reader asks the other two owners.
-        ko: 읽는 쪽은 나머지 두 주인에게 물어요.
+      - en: The reader asks on its own side.
+        ko: 읽는 쪽은 자기 쪽 머신에게 물어요.
         when: { moment: read }
       - en: Below, it misses a write that had its “ok”.
         ko: 아래에서는 “ok”를 받은 쓰기를 놓쳐요.
@@ -167,14 +167,14 @@ lesson:
     clauses:
       - en: Both sides also added to a list.
         ko: 양쪽에서 목록에 항목도 더했어요.
-      - en: Above the clock decides; below, writes note what they saw.
-        ko: 위는 시계로 정하고, 아래는 본 것을 적어 둬요.
+      - en: Above, the clock decides.
+        ko: 위에서는 시계가 정해요.
     noteRef: E3
     ask:
       kind: choice
       question:
-        en: Where is some lost?
-        ko: 어디서 사라질까요?
+        en: Where do additions get lost?
+        ko: 항목은 어디서 사라질까요?
       reveal: 11s
       facts:
         a: { path: lab.vectors.lost, at: 11s }
@@ -198,11 +198,11 @@ lesson:
     answers: true
     show: [second, third, names, lost]
     clauses:
-      - en: The clock keeps one list and drops the other.
-        ko: 시계는 한 목록만 남기고 다른 것은 버려요.
+      - en: The clock drops the older list.
+        ko: 시계는 옛 목록을 버려요.
         when: 11s
-      - en: Version vectors keep both, to be merged.
-        ko: 버전 벡터는 둘 다 남겨서 합치게 해요.
+      - en: Version vectors note who saw what, and keep both.
+        ko: 버전 벡터는 누가 무엇을 봤는지 적어 두고 둘 다 남겨요.
         when: 11s
     noteRef: E3
 closing:

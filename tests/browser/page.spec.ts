@@ -73,7 +73,7 @@ test('a hall whose network drops out has everything', async ({ page, context }) 
   await page.keyboard.press('Escape');
   // Another scenario, with a laboratory that this page has never seen.
   await page.evaluate(() => {
-    window.location.hash = '/s/ca-illusion';
+    window.location.hash = '/s/ca-illusion?free=1';
   });
   await expect(page.locator('[data-panel="cap"]').first()).toBeVisible();
   await expect(failed(page)).toHaveCount(0);

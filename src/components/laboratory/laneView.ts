@@ -50,6 +50,8 @@ export interface LabNodeView {
   readonly values: readonly string[];
   /** false = that key has its copies elsewhere. */
   readonly owns?: boolean;
+  /** What it keeps of that key for other nodes. */
+  readonly hinted?: readonly string[];
 }
 
 /** One side and kind of operation within the window. */

@@ -21,7 +21,7 @@ test.each(['cap-side-by-side', 'pacelc-else'])(
       const later = at + 300_000;
       const lanes = viewLanes(history.worldAt(history.stepAt(later)), lab, later, cuts);
       for (const reader of readers) {
-        if (reader.heard?.outcome !== 'ok') continue;
+        if (reader.writes || reader.heard?.outcome !== 'ok') continue;
         const client = lanes
           .find(({ name }) => name === reader.lane)
           ?.recent.clients.find(({ name }) => reader.id.endsWith(`/${name}`));

@@ -4,6 +4,7 @@ import { Drawing } from '../../../ui/Drawing';
 import { part } from '../../../ui/later';
 import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
 import type { LaneView } from '../laneView';
+import { drawWords } from './drawStrip';
 import {
   layoutPlane,
   missingWords,
@@ -126,8 +127,6 @@ export function drawPlane(svg: SVGSVGElement, marks: PlaneMarks): void {
   drawPoints(layer(root, 'points'), marks.points);
 }
 
-type Tick = PlaneMarks['xTicks'][number];
-
 function drawGrid(root: Layer, { plot, xTicks, yTicks, xTitle }: PlaneMarks): void {
   const { left, right, top, bottom } = plot;
   root
@@ -140,29 +139,9 @@ function drawGrid(root: Layer, { plot, xTicks, yTicks, xTitle }: PlaneMarks): vo
     ])
     .join('path')
     .call(attrs, { d: (path) => path });
-  root
-    .selectAll<SVGTextElement, Tick>('text.x')
-    .data(xTicks, ({ text }) => text)
-    .join('text')
-    .call(attrs, {
-      class: 'x',
-      x: ({ at }) => Math.min(at, right - 8),
-      y: bottom + 17,
-      'text-anchor': 'middle',
-    })
-    .call(say, ({ text }) => text);
-  root
-    .selectAll<SVGTextElement, Tick>('text.y')
-    .data(yTicks, ({ text }) => text)
-    .join('text')
-    .call(attrs, { class: 'y', x: left - 7, y: ({ at }) => at + 4, 'text-anchor': 'end' })
-    .call(say, ({ text }) => text);
-  root
-    .selectAll<SVGTextElement, string>('text.title')
-    .data([xTitle])
-    .join('text')
-    .call(attrs, { class: 'title', x: right, y: bottom + 36, 'text-anchor': 'end' })
-    .call(say, (title) => title);
+  drawWords(root, 'x', xTicks.map(({ at, text }) => ({ x: Math.min(at, right - 8), y: bottom + 17, text })));
+  drawWords(root, 'y', yTicks.map(({ at, text }) => ({ x: left - 7, y: at + 4, text, anchor: 'end' })));
+  drawWords(root, 'title', [{ x: right, y: bottom + 36, text: xTitle, anchor: 'end' }]);
 }
 
 function drawTrails(root: Layer, points: readonly PointMark[]): void {

@@ -125,10 +125,10 @@ export const numbersOf: NumbersOf = ({ instant, show, lang }) => {
 };
 
 function Row(props: Parameters<typeof layoutStory>[0] & Pick<FigureProps, 'onSelect'>) {
-  const { lane, count, lang, words, onSelect } = props;
+  const { lane, show, lang, words, onSelect } = props;
   // Colours tell two stores apart; one that is asked in two ways stays the same.
   return (
-    <div className={`lane-${count === 1 ? 0 : lane.order}`}>
+    <div className={`lane-${show.has('local') ? 0 : lane.order}${show.has('copies') ? ' confirmed' : ''}`}>
       <Drawing
         className="cap-strip"
         caption={words.caption(lane.title[lang])}

@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { attrs, type Layer, layer, say } from '../../../ui/svg';
-import { drawGrounds, drawLinks, drawNodes } from './drawStrip';
-import type { ReaderMark, StoryMarks, WordMark } from './storyLayout';
+import { drawGrounds, drawLinks, drawNodes, drawWords } from './drawStrip';
+import type { ReaderMark, StoryMarks } from './storyLayout';
 import type { WayMark } from './storyWays';
 
 /** Joins a store of a lesson to SVG: the panel's row of nodes, with what the lesson puts around it. */
@@ -101,9 +101,6 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
       group.append('path').attr('class', 'line');
       group.append('rect').attr('class', 'body').attr('rx', 4);
-      group.append('text').attr('class', 'name').attr('text-anchor', 'middle');
-      group.append('text').attr('class', 'fact');
-      group.append('g').attr('class', 'lines');
       return group;
     })
     .call(attrs, {
@@ -121,30 +118,16 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
     width: ({ width }) => width,
     height: ({ height }) => height,
   });
-  groups
-    .select('.name')
-    .call(attrs, { x: ({ x, width }) => x + width / 2, y: ({ y, height }) => y + height / 2 + 6 })
-    .call(say, ({ text }) => text);
-  groups
-    .select('.fact')
-    .call(attrs, {
-      class: ({ fact }) => `fact ${fact?.tone ?? ''}`,
-      x: ({ fact }) => fact?.x,
-      y: ({ fact }) => fact?.y,
-      'text-anchor': ({ fact }) => fact?.anchor,
-    })
-    .call(say, ({ fact }) => fact?.head ?? '');
-  groups
-    .select('.lines')
-    .selectAll<SVGTextElement, { readonly text: string; readonly fact: ReaderMark['fact'] }>('text')
-    .data(({ fact }) => fact?.lines.map((text) => ({ text, fact })) ?? [])
-    .join('text')
-    .call(attrs, {
-      x: ({ fact }) => fact?.x,
-      y: ({ fact }, i) => (fact?.y ?? 0) + (fact?.drop ?? 0) * (i + 1),
-      'text-anchor': ({ fact }) => fact?.anchor,
-    })
-    .call(say, ({ text }) => text);
+  groups.each(function ({ x, y, width, height, text, fact }) {
+    const group: Layer = select(this);
+    drawWords(group, 'name', [{ x: x + width / 2, y: y + height / 2 + 6, text }]);
+    drawWords(group, 'fact', fact === null ? [] : [{ ...fact, text: fact.head }]);
+    drawWords(
+      group,
+      'detail',
+      fact?.lines.map((line, i) => ({ ...fact, tone: 'plain', y: fact.y + fact.drop * (i + 1), text: line })) ?? [],
+    );
+  });
 }
 
 function drawSaid(root: Layer, { title, letters, fate, clocks }: StoryMarks): void {
@@ -162,18 +145,4 @@ function drawSaid(root: Layer, { title, letters, fate, clocks }: StoryMarks): vo
   head.select('.letters').call(say, () => letters);
   drawWords(root, 'fate', fate === null ? [] : [fate]);
   drawWords(root, 'clock', clocks);
-}
-
-function drawWords(root: Layer, name: string, words: readonly WordMark[]): void {
-  root
-    .selectAll(`text.${name}`)
-    .data(words)
-    .join('text')
-    .call(attrs, {
-      class: ({ tone = '' }) => `${name} ${tone}`,
-      x: ({ x }) => x,
-      y: ({ y }) => y,
-      'text-anchor': 'middle',
-    })
-    .call(say, ({ text }) => text);
 }

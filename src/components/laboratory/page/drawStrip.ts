@@ -127,3 +127,28 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
     })
     .call(say, ({ value }) => value);
 }
+
+/** Words that stand by themselves, around `x` unless they have another anchor. */
+export interface WordMark {
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+  /** A further class. */
+  readonly tone?: string;
+  readonly anchor?: 'start' | 'middle' | 'end';
+}
+
+/** All words of one class in a group. */
+export function drawWords(root: Layer, name: string, words: readonly WordMark[]): void {
+  root
+    .selectAll(`text.${name}`)
+    .data(words)
+    .join('text')
+    .call(attrs, {
+      class: ({ tone }) => (tone === undefined ? name : `${name} ${tone}`),
+      x: ({ x }) => x,
+      y: ({ y }) => y,
+      'text-anchor': ({ anchor }) => anchor ?? 'middle',
+    })
+    .call(say, ({ text }) => text);
+}

@@ -44,12 +44,12 @@ export function factOf(
   if (show.has('times'))
     return {
       tone: 'plain',
-      head: took < 1_000 ? words.atOnce : inMillis(took),
+      head: took < 1_000 ? words.atOnce : printSpan(took),
       lines: [had],
     };
   if (writes) {
     // A write is stamped by the machine beside its writer, which it reaches in no time.
-    const stamp = words.stamped(inMillis(sentAt + ahead));
+    const stamp = words.stamped(printSpan(sentAt + ahead));
     return { tone: 'plain', head: '“ok”', lines: show.has('clocks') ? [`${had},`, stamp] : [had] };
   }
   return missed === null
@@ -60,10 +60,6 @@ export function factOf(
 /** A clock that runs is read in tens. */
 function inTens(micros: number): string {
   return printSpan(Math.floor(micros / 10_000) * 10_000);
-}
-
-export function inMillis(micros: number): string {
-  return printSpan(Math.round(micros / 1_000) * 1_000);
 }
 
 /** What became of writes that their writers had heard "ok" for; null = nobody has counted them. */

@@ -1,7 +1,9 @@
 import type { LatencyModel, NetworkView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import type { LaneView, ReaderView } from '../laneView';
-import { factOf, fateOf, inMillis, lettersOf, staleOf, type Tone } from './storyFacts';
+import type { WordMark } from './drawStrip';
+import { printSpan } from './sentences';
+import { factOf, fateOf, lettersOf, staleOf, type Tone } from './storyFacts';
 import type { StoryTexts } from './storyTexts';
 import { isConfirmation, layoutWays, type WayMark } from './storyWays';
 import { layoutStrip, type NodeMark, type StripForm, type StripMarks } from './stripLayout';
@@ -25,13 +27,6 @@ export interface StoryMarks extends StripMarks {
   readonly ways: readonly WayMark[];
   /** One fact about the whole store; null = none. */
   readonly fate: WordMark | null;
-}
-
-export interface WordMark {
-  readonly x: number;
-  readonly y: number;
-  readonly text: string;
-  readonly tone?: Tone;
 }
 
 interface PlaceMark {
@@ -105,7 +100,7 @@ export function layoutStory(input: StoryInput): StoryMarks {
     texts,
     form,
   });
-  const nodes = strip.nodes.map((node) => storyNode(node, input, isSmall));
+  const nodes = strip.nodes.map((node) => storyNode(node, input, isSmall ? '' : `${key}=`));
   const boxes = readers
     .filter((one) => show.has(layerOf(one)))
     .map((reader) => readerMark(reader, { ...strip, nodes }, input, measures));
@@ -119,8 +114,8 @@ export function layoutStory(input: StoryInput): StoryMarks {
     nodes,
     title: { x: room.x, y: top, text: show.has('names') ? lane.title[lang] : '' },
     letters: show.has('letters') ? lettersOf(lane, words) : '',
-    // One pair of scissors cuts them all.
-    cuts: position === 0 ? strip.cuts : [],
+    // One pair of scissors cuts them all; on a phone the left is the title's.
+    cuts: strip.cuts.filter(({ x }) => position === 0 && !(isSmall && x < size.width * 0.4)),
     rules: (position === 0 ? [] : strip.grounds).map(({ x, width }) => ({
       from: Math.max(room.x, x),
       to: Math.min(room.x + room.width, x + width),
@@ -129,7 +124,7 @@ export function layoutStory(input: StoryInput): StoryMarks {
     distances: strip.cuts.length > 0 ? [] : distancesOf(places, nodes, network, form),
     clocks: (show.has('clocks') ? nodes : []).map(({ name, x, y, r }) => {
       const ahead = input.readers.find(({ node }) => node === name)?.ahead ?? 0;
-      const text = inMillis(input.at + ahead);
+      const text = printSpan(input.at + ahead);
       return {
         x,
         y: y - r - 12,
@@ -153,15 +148,16 @@ export function layoutStory(input: StoryInput): StoryMarks {
 
 const layerOf = ({ writes }: ReaderView) => (writes ? 'writers' : 'readers');
 
-/** Under a machine stands its copy, or that it has confirmed a write; one that keeps no copy is dashed. */
+/** Under a machine stands its copy, or that it has confirmed a write; one that owns no copy is dashed, and shows what it keeps for others. */
 function storyNode(
   node: NodeMark,
-  { lane, show, landed, words }: StoryInput,
-  isSmall: boolean,
+  { lane, show, landed }: StoryInput,
+  /** Stands before a value; a phone has no room for it. */
+  name: string,
 ): NodeMark {
-  const { owns, role } = lane.nodes.find(({ id }) => id === node.id) ?? {};
+  const { owns, role, hinted } = lane.nodes.find(({ id }) => id === node.id) ?? {};
   if (show.has('owners') && (owns === false || role === 'gateway'))
-    return { ...node, look: 'asks', value: role === 'keepingHints' ? words.standsIn : '' };
+    return { ...node, look: 'asks', value: hinted?.[0] ? name + hinted[0] : '' };
   if (show.has('copies')) {
     // Who sends a write around has it.
     const has = landed.some((one) =>
@@ -169,9 +165,7 @@ function storyNode(
     );
     return { ...node, value: has ? '✓' : '', isBehind: false };
   }
-  // A phone has no room for the name of the key under each node.
-  const value = isSmall ? node.value.replace(/^.*?=/, '') : node.value;
-  return { ...node, value: show.has('values') ? value : '' };
+  return { ...node, value: show.has('values') ? name + node.value.split('=').at(-1) : '' };
 }
 
 /** The rows of nodes are as wide as what stands beside them allows. */
@@ -188,7 +182,7 @@ const BOX = { width: 88, height: 48 };
 const SMALL_BOX = { width: 52, height: 32 };
 
 function measuresOf(
-  { room, size, position, count, variant, lane, ever }: StoryInput,
+  { room, size, position, count, variant, lane, show }: StoryInput,
   readers: readonly ReaderView[],
   places: StripForm['places'],
 ): Measures {
@@ -198,10 +192,7 @@ function measuresOf(
   const box = isSmall ? SMALL_BOX : BOX;
   const r = isSmall ? 17 : own < 250 ? 28 : 32;
   const top = isSmall ? 26 : Math.max(30, own * (count > 1 ? 0.14 : 0.1));
-  const y =
-    places.length > 1
-      ? own * 0.5
-      : top + r + (isSmall ? (ever?.has('clocks') ? 36 : 12) : own * 0.13);
+  const y = places.length > 1 ? own * 0.5 : count === 1 ? own * 0.4 : top + r + (isSmall ? (show.has('clocks') ? 36 : 12) : own * 0.13);
   // What reads at one end only leaves the other one to the nodes, and what it hears needs the room beside them.
   const beside = isSmall ? box.width + 8 : room.width * (readers.length > 1 ? 0.2 : 0.27);
   const besideOf = (end: number) =>

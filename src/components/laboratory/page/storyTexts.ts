@@ -16,8 +16,6 @@ export interface StoryTexts {
   readonly refused: string;
   readonly old: string;
   readonly missed: (had: string, newest: string) => readonly [string, string];
-  /** Under a machine that keeps a write for its owner. */
-  readonly standsIn: string;
   readonly stamped: (time: string) => string;
   readonly stale: (old: string, all: string) => string;
   /** Behind the name of a point on the plane. */
@@ -49,10 +47,9 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
     refused: 'refused',
     old: 'old answer',
     missed: (had, newest) => [`${had},`, `but ${newest} was written`],
-    standsIn: 'stands in',
     stamped: (time) => `stamp ${time}`,
     stale: (old, all) => `${old} of ${all} answers are old`,
-    someOld: '(some old)',
+    someOld: '(some\u00a0old)',
     axes: { latency: 'usual wait without a cut', answered: 'answered under a cut' },
     lost: (lost, all) => `${lost} of ${all} writes are gone`,
     keptAll: (all) => `all ${all} writes are there`,
@@ -76,10 +73,9 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
     refused: '거절당했어요',
     old: '오래된 답',
     missed: (had, newest) => [`${had},`, `그런데 ${newest}까지 쓰였어요`],
-    standsIn: '대신 받음',
     stamped: (time) => `찍힌 시각 ${time}`,
     stale: (old, all) => `답 ${all}개 중 ${old}개가 낡았어요`,
-    someOld: '(일부 낡음)',
+    someOld: '(일부\u00a0낡음)',
     axes: { latency: '평소에 기다리는 시간', answered: '끊겼을 때 답한 비율' },
     lost: (lost, all) => `쓴 값 ${all}개 중 ${lost}개가 사라졌어요`,
     keptAll: (all) => `쓴 값 ${all}개가 모두 남았어요`,

@@ -1,7 +1,7 @@
 import type { FlightView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import type { LaneView } from '../laneView';
-import { inMillis } from './storyFacts';
+import { printSpan } from './sentences';
 import type { StoryTexts } from './storyTexts';
 import type { NodeMark } from './stripLayout';
 
@@ -86,7 +86,7 @@ export function layoutWays(input: WaysInput): WayMark[] {
 function comeWay(flight: FlightView, input: WaysInput): WayMark | null {
   const way = wayOf(flight, input);
   if (way === null || way.control.y === way.from.y) return null;
-  const time = inMillis(flight.dueAt - flight.sentAt);
+  const time = printSpan(flight.dueAt - flight.sentAt);
   return {
     id: flight.id,
     event: Number(flight.id.slice('flight/d'.length)),
@@ -123,6 +123,10 @@ function wayOf(
   const [a, b] = [stands(from), stands(to)];
   if (a === null || b === null) return null;
   const right = b.x > a.x ? 1 : -1;
+  const cutBetween = (start: Point, end: Point) => {
+    const share = cut === null ? 0 : (cut - start.x) / (end.x - start.x);
+    return share > 0 && share < 1 ? share : null;
+  };
   const between = nodes.some(({ x }) => (x - a.x) * right > 0 && (b.x - x) * right > 0);
   if (bow > 0 && a.isNode && b.isNode && between) {
     // Leftwards above the row, rightwards under it, so that a question and its answer do not share a line.
@@ -132,20 +136,14 @@ function wayOf(
     const rim = (one: typeof a) => ({ x: one.x, y: one.y - side * (one.half + 6) });
     const [start, end] = [rim(a), rim(b)];
     const control = { x: (a.x + b.x) / 2, y: start.y - side * 2 * rise };
-    return { from: start, control, to: end, cutAt: null };
+    return { from: start, control, to: end, cutAt: cutBetween(start, end) };
   }
   // On a phone things stand so close that a message goes from middle to middle, or nobody would see it go.
   const edge = isSmall ? 0 : right;
   const start = { x: a.x + edge * a.half, y: a.y };
   const end = { x: b.x - edge * b.half, y: b.y };
   const control = { x: (start.x + end.x) / 2, y: a.y };
-  const isCut = cut !== null && (cut - start.x) * right > 0 && (end.x - cut) * right > 0;
-  return {
-    from: start,
-    control,
-    to: end,
-    cutAt: isCut ? (cut - start.x) / (end.x - start.x) : null,
-  };
+  return { from: start, control, to: end, cutAt: cutBetween(start, end) };
 }
 
 function between(a: Point, b: Point, share: number): Point {

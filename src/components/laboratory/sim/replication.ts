@@ -111,6 +111,8 @@ interface ReplicaView {
   readonly conflicts?: number;
   /** false = the key has its replicas elsewhere, and this node keeps no copy to compare; absent = it has one. */
   readonly owns?: boolean;
+  /** What it keeps of the key for other nodes; absent = the protocol has no hints. */
+  readonly hinted?: readonly string[];
 }
 
 /** A protocol in the list of all protocols. */

@@ -45,6 +45,7 @@ export const leaderless: Protocol<'leaderless', Living<LeaderlessNode>> = {
     term: null,
     values: valuesOf(inner.copies[key] ?? NO_VERSIONS),
     owns: ownersOf(inner, key).includes(inner.setup.name),
+    hinted: Object.values(inner.hints).flatMap((kept) => valuesOf(kept[key] ?? NO_VERSIONS)),
   }),
   actors: leaderlessActors,
   elements: ({ inner }, key) => Elements.union(setsOf(inner.copies[key] ?? NO_VERSIONS)),
