@@ -34,6 +34,8 @@ const Lesson = part(async () => ({ default: (await import('./lesson/LessonPage')
 const Pending = part(() => import('./pending/PendingPage'), { isPage: true });
 const Builder = part(() => import('./building/BuilderPage'), { isPage: true });
 
+const Classroom = part(() => import('./classroom/Classroom'));
+
 // There is nothing to say before something has changed.
 const Announcer = part(() => import('./shell/Announcer'));
 
@@ -43,6 +45,8 @@ const Palette = part(() => import('./shell/Palette'), { Frame });
 const Open = part(() => import('./sharing/OpenDialog'), { Frame });
 const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });
+const MomentCode = part(() => import('./sharing/MomentCode'), { Frame });
+const Presenting = part(() => import('./shell/Presenting'));
 
 export function App({ orrery }: { orrery: Orrery }) {
   const { store, address } = orrery;
@@ -64,6 +68,8 @@ function Page() {
   const theme = useOrreryState(({ view }) => view.theme);
   const layout = useLayout(theme);
   const onStage = page === 'stage';
+  const hasCompany = useOrreryState(({ view }) => view.classroom !== null);
+  const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
   const run = useCallback(
     (command: Command) =>
       runCommand(command, {
@@ -79,6 +85,13 @@ function Page() {
     run,
     useOrreryState(({ view }) => view.letterKeys),
   );
+  if (isSpeaker)
+    return (
+      <>
+        <Classroom />
+        <Dialogs onCommand={run} />
+      </>
+    );
   return (
     <>
       <SkipLinks onStage={onStage} />
@@ -87,6 +100,7 @@ function Page() {
       {page === 'build' && <Builder />}
       {page === 'lesson' && <Lesson />}
       {onStage && <Stage layout={layout} />}
+      {hasCompany && <Classroom />}
       <Dialogs onCommand={run} />
       {/* A lesson's sentence speaks for itself. */}
       {page !== 'lesson' && <Announcer />}
@@ -143,9 +157,8 @@ function Frame({ children }: { readonly children: ReactNode }) {
 /** What opens over the page; at most one at a time is asked for. */
 function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const hasRun = useOrreryState(({ run }) => run !== null);
-  const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack } = useOrreryState(
-    ({ view }) => view,
-  );
+  const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
+    useOrreryState(({ view }) => view);
   return (
     <>
       {keysOpen && <Keys />}
@@ -153,6 +166,8 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {incoming !== null && <Open incoming={incoming} />}
       {manifests !== null && hasRun && <Manifests wish={manifests} />}
       {shareOpen && hasRun && <Share />}
+      {qrOpen && hasRun && <MomentCode />}
+      {presenting !== null && <Presenting />}
       {isBlack && <Black />}
     </>
   );

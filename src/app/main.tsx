@@ -11,8 +11,10 @@ import { nameOfSelection } from '../store/selection';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
 import { fetchTheRest } from '../ui/later';
+import { onResize, zoomOf } from '../ui/pageLayout';
 import { fetchPanelCode } from '../ui/panelCode';
 import { App } from './App';
+import { roleOf } from './classroom/role';
 import { createLibrary } from './gallery/library';
 import { fetchHeadStart, shipped } from './gallery/shipped';
 import { browserClock } from './playback/drawingLoop';
@@ -28,7 +30,7 @@ import { createTestHooks } from './shell/testHooks';
 /** Milliseconds for whoever acts at once. */
 const BREATH = 1_500;
 const shelf = () => window.localStorage;
-const store = createOrreryStore(firstView(), readDone(shelf));
+const store = createOrreryStore({ ...firstView(), ...roleOf(window) }, readDone(shelf));
 const session = createSession({
   store,
   createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
@@ -50,7 +52,8 @@ store.subscribe((after, before) => {
   if (after.place !== before.place) void fetchPanels(after.place);
 });
 document.addEventListener('visibilitychange', () => {
-  if (document.hidden) session.pause();
+  // Another window may be looking on.
+  if (document.hidden && store.getState().view.classroom === null) session.pause();
 });
 prefersReducedMotion().addEventListener('change', ({ matches }) => {
   changeView(store, { reducedMotion: matches });
@@ -171,10 +174,20 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
     put('data-theme', view.theme);
     put('data-motion', view.reducedMotion ? 'reduced' : 'full');
     put('data-page', place.page);
+    // Browsers that do not tell the zoom measure in other ways under it.
+    const zoom = 'currentCSSZoom' in root ? zoomOf(width, height, view.theme, place.page) : 1;
+    if (root.style.getPropertyValue('--zoom') !== String(zoom))
+      root.style.setProperty('--zoom', String(zoom));
     put('data-time', String(instant.at));
     put('data-event', String(instant.event?.id ?? ''));
     put('data-busy', String(playback.state === 'seeking' || isOpening(place.page, playback.state)));
   }
+  // Asking the window for its size may lay the page out, so it is not asked with every frame.
+  let { innerWidth: width, innerHeight: height } = window;
+  onResize(() => {
+    ({ innerWidth: width, innerHeight: height } = window);
+    write(store.getState());
+  });
   write(store.getState());
   return store.subscribe(write);
 }
