@@ -32,8 +32,7 @@ cluster:
       - name: fenced
         preset: redis-sentinel-fenced
         title: { en: "One machine, until it is alone", ko: "한 대, 혼자 남기 전까지만" }
-    workload:
-      { every: 1s, reads: 0, readers: [n2, n3, n4], timeout: 500ms, stop: 48s, adds: 1s }
+    workload: { every: 1s, reads: 0, readers: [n2, n3, n4], timeout: 500ms, stop: 48s, adds: 1s }
 timeline:
   # As long as the cut of 21 October 2018, after which GitHub was degraded for 24 h 11 min.
   - { at: 2s, name: cut, do: partition, groups: [[n1], [n2, n3, n4, n5]] }

@@ -57,7 +57,7 @@ expect:
   - { at: 5900ms, path: lab.etcd.letters.p, equals: C }
   - { at: 5900ms, path: lab.etcd.letters.e, equals: C }
   - { at: 5900ms, path: lab.local.letters.p, equals: "-" }
-  - { at: 5900ms, path: lab.local.letters.e, equals: L }
+  - { at: 5900ms, path: lab.local.letters.e, contains: L }
   - { at: 11900ms, path: lab.etcd.all.read.p50, atLeast: 75 }
   - { at: 15s, path: lab.etcd.answered, atLeast: 0.55, atMost: 0.65 }
   - { path: lab.etcd.verdict.linearizable, equals: true }

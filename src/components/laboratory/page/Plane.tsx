@@ -139,8 +139,16 @@ function drawGrid(root: Layer, { plot, xTicks, yTicks, xTitle }: PlaneMarks): vo
     ])
     .join('path')
     .call(attrs, { d: (path) => path });
-  drawWords(root, 'x', xTicks.map(({ at, text }) => ({ x: Math.min(at, right - 8), y: bottom + 17, text })));
-  drawWords(root, 'y', yTicks.map(({ at, text }) => ({ x: left - 7, y: at + 4, text, anchor: 'end' })));
+  drawWords(
+    root,
+    'x',
+    xTicks.map(({ at, text }) => ({ x: Math.min(at, right - 8), y: bottom + 17, text })),
+  );
+  drawWords(
+    root,
+    'y',
+    yTicks.map(({ at, text }) => ({ x: left - 7, y: at + 4, text, anchor: 'end' })),
+  );
   drawWords(root, 'title', [{ x: right, y: bottom + 36, text: xTitle, anchor: 'end' }]);
 }
 

@@ -128,7 +128,9 @@ function Row(props: Parameters<typeof layoutStory>[0] & Pick<FigureProps, 'onSel
   const { lane, show, lang, words, onSelect } = props;
   // Colours tell two stores apart; one that is asked in two ways stays the same.
   return (
-    <div className={`lane-${show.has('local') ? 0 : lane.order}${show.has('copies') ? ' confirmed' : ''}`}>
+    <div
+      className={`lane-${show.has('local') ? 0 : lane.order}${show.has('copies') ? ' confirmed' : ''}`}
+    >
       <Drawing
         className="cap-strip"
         caption={words.caption(lane.title[lang])}

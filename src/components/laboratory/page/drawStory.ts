@@ -125,7 +125,12 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
     drawWords(
       group,
       'detail',
-      fact?.lines.map((line, i) => ({ ...fact, tone: 'plain', y: fact.y + fact.drop * (i + 1), text: line })) ?? [],
+      fact?.lines.map((line, i) => ({
+        ...fact,
+        tone: 'plain',
+        y: fact.y + fact.drop * (i + 1),
+        text: line,
+      })) ?? [],
     );
   });
 }

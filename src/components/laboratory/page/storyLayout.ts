@@ -192,7 +192,12 @@ function measuresOf(
   const box = isSmall ? SMALL_BOX : BOX;
   const r = isSmall ? 17 : own < 250 ? 28 : 32;
   const top = isSmall ? 26 : Math.max(30, own * (count > 1 ? 0.14 : 0.1));
-  const y = places.length > 1 ? own * 0.5 : count === 1 ? own * 0.4 : top + r + (isSmall ? (show.has('clocks') ? 36 : 12) : own * 0.13);
+  const y =
+    places.length > 1
+      ? own * 0.5
+      : count === 1
+        ? own * 0.4
+        : top + r + (isSmall ? (show.has('clocks') ? 36 : 12) : own * 0.13);
   // What reads at one end only leaves the other one to the nodes, and what it hears needs the room beside them.
   const beside = isSmall ? box.width + 8 : room.width * (readers.length > 1 ? 0.2 : 0.27);
   const besideOf = (end: number) =>
