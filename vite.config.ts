@@ -62,6 +62,8 @@ const VISITS = [
   },
   // Figures read quantities too, and would fetch all verbs for it.
   { name: 'quantity', test: /src\/kube\/quantity\.ts$/, priority: 2.6 },
+  // Likewise the ticks of an axis, for which they would fetch Explore.
+  { name: 'axis', test: /src\/ui\/axis\.ts$/, priority: 2.6 },
   // Home and a lesson that is only watched do nothing to a run.
   { name: 'verbs', test: /src\/scenario\/packing\.ts$/, priority: 2.5 },
   { name: 'library-virtual', test: /node_modules\/@tanstack\//, priority: 2.5 },

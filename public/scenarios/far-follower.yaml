@@ -196,7 +196,7 @@ closing:
   deeds:
     - label: { en: "Start n3, stop n4 and n5", ko: "n3 켜고 n4, n5 멈추기" }
       at: 1200ms
-      after: 8s
+      after: 5s
       rests: true
       actions:
         - { do: restart, target: n3 }

@@ -173,8 +173,8 @@ closing:
     en: "A third store stops saying “ok” after ten seconds alone. Heal the cut early: does it lose anything?"
     ko: 셋째 저장소는 혼자 남은 지 십 초가 지나면 “ok”를 멈춰요. 일찍 이어 보세요. 그래도 잃는 것이 있을까요?
   because:
-    en: Yes, the writes of those ten seconds. A fence limits the loss; only a majority prevents it.
-    ko: 네, 그 십 초 동안의 쓰기예요. 제한은 손실을 줄일 뿐이고, 막는 것은 과반수예요.
+    en: Yes, the writes of those ten seconds, counted at the foot of its column. A fence limits the loss; only a majority prevents it.
+    ko: 네, 그 십 초 동안의 쓰기예요. 열 맨 아래에 세어 두었어요. 제한은 손실을 줄일 뿐이고, 막는 것은 과반수예요.
   deeds:
     - label: { en: Heal early, ko: 일찍 잇기 }
       at: 22s

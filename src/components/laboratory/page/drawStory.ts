@@ -83,7 +83,7 @@ function drawHeads(root: Layer, ways: readonly WayMark[]): void {
     })
     .call(attrs, {
       class: ({ look }) => `head ${look}`,
-      'data-entity': ({ event }) => `event/${event}`,
+      'data-entity': ({ id }) => id.replace('flight/d', 'event/'),
       transform: ({ head }) => `translate(${head.x.toFixed(1)} ${head.y.toFixed(1)})`,
     });
   groups.select('rect').call(attrs, {

@@ -38,7 +38,8 @@ export function factOf(
   if (outcome === 'info')
     return { tone: 'bad', head: words.silence, lines: [words.gaveUp(printSpan(took))] };
   if (outcome === 'fail') return { tone: 'bad', head: words.refused, lines: [] };
-  if (value === null) return null;
+  // The last “ok” is not that of the write that is on its way.
+  if (value === null || (writes && askedAt !== null)) return null;
   const had = `${key}=${value}`;
   // Where a step asks how long it takes, nothing else is told yet.
   if (show.has('times'))
@@ -58,9 +59,7 @@ export function factOf(
 }
 
 /** A clock that runs is read in tens. */
-function inTens(micros: number): string {
-  return printSpan(Math.floor(micros / 10_000) * 10_000);
-}
+const inTens = (micros: number) => printSpan(micros - (micros % 10_000));
 
 /** What became of writes that their writers had heard "ok" for; null = nobody has counted them. */
 export function fateOf(

@@ -7,9 +7,8 @@ import type { NodeMark } from './stripLayout';
 
 /** A message on its way, or the way that one has come in this step. */
 export interface WayMark {
+  /** `flight/d17`: a click asks about event 17. */
   readonly id: string;
-  /** What a click asks about. */
-  readonly event: number;
   /** A question is hollow; what carries a value, or an answer, is filled. */
   readonly look: 'asks' | 'tells' | 'died' | 'landed';
   /** As far as it has come. */
@@ -69,7 +68,6 @@ export function layoutWays(input: WaysInput): WayMark[] {
     return [
       {
         id: flight.id,
-        event: Number(flight.id.slice('flight/d'.length)),
         look: dropped !== null ? 'died' : isQuestion(flight) ? 'asks' : 'tells',
         path: pathTo(way, come),
         start: way.from,
@@ -89,7 +87,6 @@ function comeWay(flight: FlightView, input: WaysInput): WayMark | null {
   const time = printSpan(flight.dueAt - flight.sentAt);
   return {
     id: flight.id,
-    event: Number(flight.id.slice('flight/d'.length)),
     look: 'landed',
     path: pathTo(way, 1),
     start: way.from,
