@@ -1,6 +1,6 @@
 import { select } from 'd3-selection';
 import { attrs, type Layer, layer, say } from '../../../ui/svg';
-import { drawGrounds, drawLinks, drawNodes } from './drawStrip';
+import { drawGrounds, drawLinks, drawNodes, drawWords } from './drawStrip';
 import type { ReaderMark, StoryMarks } from './storyLayout';
 import type { WayMark } from './storyWays';
 
@@ -29,12 +29,7 @@ function drawPlaces(root: Layer, { places, distances, rules }: StoryMarks): void
       height: ({ height }) => height,
       rx: 8,
     });
-  root
-    .selectAll('text')
-    .data(distances)
-    .join('text')
-    .call(attrs, { x: ({ x }) => x, y: ({ y }) => y, 'text-anchor': 'middle' })
-    .call(say, ({ text }) => text);
+  drawWords(root, 'distance', distances);
   root
     .selectAll('path')
     .data(rules)
@@ -88,7 +83,7 @@ function drawHeads(root: Layer, ways: readonly WayMark[]): void {
     })
     .call(attrs, {
       class: ({ look }) => `head ${look}`,
-      'data-entity': ({ event }) => `event/${event}`,
+      'data-entity': ({ id }) => id.replace('flight/d', 'event/'),
       transform: ({ head }) => `translate(${head.x.toFixed(1)} ${head.y.toFixed(1)})`,
     });
   groups.select('rect').call(attrs, {
@@ -106,9 +101,6 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
       group.append('path').attr('class', 'line');
       group.append('rect').attr('class', 'body').attr('rx', 4);
-      group.append('text').attr('class', 'name').attr('text-anchor', 'middle');
-      group.append('text').attr('class', 'fact');
-      group.append('g').attr('class', 'lines');
       return group;
     })
     .call(attrs, {
@@ -126,33 +118,24 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
     width: ({ width }) => width,
     height: ({ height }) => height,
   });
-  groups
-    .select('.name')
-    .call(attrs, { x: ({ x, width }) => x + width / 2, y: ({ y, height }) => y + height / 2 + 6 })
-    .call(say, ({ text }) => text);
-  groups
-    .select('.fact')
-    .call(attrs, {
-      class: ({ fact }) => `fact ${fact?.tone ?? ''}`,
-      x: ({ fact }) => fact?.x,
-      y: ({ fact }) => fact?.y,
-      'text-anchor': ({ fact }) => fact?.anchor,
-    })
-    .call(say, ({ fact }) => fact?.head ?? '');
-  groups
-    .select('.lines')
-    .selectAll<SVGTextElement, { readonly text: string; readonly fact: ReaderMark['fact'] }>('text')
-    .data(({ fact }) => fact?.lines.map((text) => ({ text, fact })) ?? [])
-    .join('text')
-    .call(attrs, {
-      x: ({ fact }) => fact?.x,
-      y: ({ fact }, i) => (fact?.y ?? 0) + (fact?.drop ?? 0) * (i + 1),
-      'text-anchor': ({ fact }) => fact?.anchor,
-    })
-    .call(say, ({ text }) => text);
+  groups.each(function ({ x, y, width, height, text, fact }) {
+    const group: Layer = select(this);
+    drawWords(group, 'name', [{ x: x + width / 2, y: y + height / 2 + 6, text }]);
+    drawWords(group, 'fact', fact === null ? [] : [{ ...fact, text: fact.head }]);
+    drawWords(
+      group,
+      'detail',
+      fact?.lines.map((line, i) => ({
+        ...fact,
+        tone: 'plain',
+        y: fact.y + fact.drop * (i + 1),
+        text: line,
+      })) ?? [],
+    );
+  });
 }
 
-function drawSaid(root: Layer, { title, letters, fate }: StoryMarks): void {
+function drawSaid(root: Layer, { title, letters, fate, clocks }: StoryMarks): void {
   const head = root
     .selectAll('text.title')
     .data([title])
@@ -165,15 +148,6 @@ function drawSaid(root: Layer, { title, letters, fate }: StoryMarks): void {
     .call(attrs, { x: ({ x }) => x, y: ({ y }) => y });
   head.select('.store').call(say, ({ text }) => text);
   head.select('.letters').call(say, () => letters);
-  root
-    .selectAll('text.fate')
-    .data(fate === null ? [] : [fate])
-    .join('text')
-    .call(attrs, {
-      class: ({ tone }) => `fate ${tone}`,
-      x: ({ x }) => x,
-      y: ({ y }) => y,
-      'text-anchor': 'middle',
-    })
-    .call(say, ({ text }) => text);
+  drawWords(root, 'fate', fate === null ? [] : [fate]);
+  drawWords(root, 'clock', clocks);
 }

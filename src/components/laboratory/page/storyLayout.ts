@@ -1,14 +1,16 @@
 import type { LatencyModel, NetworkView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import type { LaneView, ReaderView } from '../laneView';
-import { factOf, fateOf, lettersOf, type Tone } from './storyFacts';
+import type { WordMark } from './drawStrip';
+import { printSpan } from './sentences';
+import { factOf, fateOf, lettersOf, staleOf, type Tone } from './storyFacts';
 import type { StoryTexts } from './storyTexts';
-import { layoutWays, type WayMark } from './storyWays';
-import { layoutStrip, type StripForm, type StripMarks } from './stripLayout';
+import { isConfirmation, layoutWays, type WayMark } from './storyWays';
+import { layoutStrip, type NodeMark, type StripForm, type StripMarks } from './stripLayout';
 import type { CapTexts } from './texts';
 
 /**
- * A store as a lesson shows it: the panel's row of nodes in the lesson's size, and around it whoever reads there, what
+ * A store as a lesson shows it: the panel's row of nodes in the lesson's size, and around it whoever asks there, what
  * they have heard, and the messages that the step follows. CSS pixels.
  */
 export interface StoryMarks extends StripMarks {
@@ -19,16 +21,12 @@ export interface StoryMarks extends StripMarks {
   readonly rules: readonly { readonly from: number; readonly to: number }[];
   readonly places: readonly PlaceMark[];
   readonly distances: readonly WordMark[];
+  /** What each machine's wall clock shows. */
+  readonly clocks: readonly WordMark[];
   readonly readers: readonly ReaderMark[];
   readonly ways: readonly WayMark[];
   /** One fact about the whole store; null = none. */
-  readonly fate: (WordMark & { readonly tone: Tone }) | null;
-}
-
-export interface WordMark {
-  readonly x: number;
-  readonly y: number;
-  readonly text: string;
+  readonly fate: WordMark | null;
 }
 
 interface PlaceMark {
@@ -65,7 +63,10 @@ interface FactMark {
 }
 
 export interface StoryInput
-  extends Pick<FigureProps, 'size' | 'room' | 'variant' | 'show' | 'landed' | 'still' | 'lang'> {
+  extends Pick<
+    FigureProps,
+    'size' | 'room' | 'variant' | 'show' | 'ever' | 'landed' | 'still' | 'lang'
+  > {
   readonly lane: LaneView;
   /** Among the stores that are shown, and how many they are. */
   readonly position: number;
@@ -82,10 +83,14 @@ export interface StoryInput
 export function layoutStory(input: StoryInput): StoryMarks {
   const { lane, position, network, show, room, size, selection, texts, words, lang } = input;
   const places = show.has('places') ? placesOf(lane, network) : [];
-  const readers = atEnds(lane, input.readers).filter(({ node }) => !isNextDoor(lane, places, node));
+  // Room is kept for whoever is seen in any step.
+  const readers = atEnds(lane, input.readers).filter(
+    (one) =>
+      (input.ever ?? show).has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
+  );
   const measures = measuresOf(input, readers, places);
   const { form, top, isSmall } = measures;
-  const key = readers[0]?.key ?? 'x';
+  const key = input.readers[0]?.key ?? 'x';
   const strip = layoutStrip({
     lane,
     network,
@@ -95,28 +100,38 @@ export function layoutStory(input: StoryInput): StoryMarks {
     texts,
     form,
   });
-  const nodes = strip.nodes.map((node) => ({
-    ...node,
-    // A phone has no room for the name of the key under each node.
-    value: !show.has('values') ? '' : isSmall ? node.value.slice(key.length + 1) : node.value,
-  }));
-  const boxes = show.has('readers')
-    ? readers.map((reader) => readerMark(reader, { ...strip, nodes }, input, measures))
-    : [];
-  const fate = show.has('lost') ? fateOf(lane, words) : null;
+  const nodes = strip.nodes.map((node) => storyNode(node, input, isSmall ? '' : `${key}=`));
+  const boxes = readers
+    .filter((one) => show.has(layerOf(one)))
+    .map((reader) => readerMark(reader, { ...strip, nodes }, input, measures));
+  const fate = show.has('lost')
+    ? fateOf(lane, words)
+    : show.has('stale')
+      ? staleOf(lane, words)
+      : null;
   return {
     ...strip,
     nodes,
     title: { x: room.x, y: top, text: show.has('names') ? lane.title[lang] : '' },
     letters: show.has('letters') ? lettersOf(lane, words) : '',
-    // One pair of scissors cuts them all.
-    cuts: position === 0 ? strip.cuts : [],
+    // One pair of scissors cuts them all; on a phone the left is the title's.
+    cuts: strip.cuts.filter(({ x }) => position === 0 && !(isSmall && x < size.width * 0.4)),
     rules: (position === 0 ? [] : strip.grounds).map(({ x, width }) => ({
       from: Math.max(room.x, x),
       to: Math.min(room.x + room.width, x + width),
     })),
     places: places.map((names) => placeMark(names, nodes, form)),
-    distances: distancesOf(places, nodes, network, form),
+    distances: strip.cuts.length > 0 ? [] : distancesOf(places, nodes, network, form),
+    clocks: (show.has('clocks') ? nodes : []).map(({ name, x, y, r }) => {
+      const ahead = input.readers.find(({ node }) => node === name)?.ahead ?? 0;
+      const text = printSpan(input.at + ahead);
+      return {
+        x,
+        y: y - r - 12,
+        text: isSmall ? text.replace(/\s.*/, '') : text,
+        tone: ahead === 0 ? 'plain' : 'bad',
+      };
+    }),
     readers: boxes,
     ways: layoutWays({
       ...input,
@@ -129,6 +144,28 @@ export function layoutStory(input: StoryInput): StoryMarks {
     }),
     fate: fate && { ...fate, x: room.x + room.width / 2, y: measures.fact },
   };
+}
+
+const layerOf = ({ writes }: ReaderView) => (writes ? 'writers' : 'readers');
+
+/** Under a machine stands its copy, or that it has confirmed a write; one that owns no copy is dashed, and shows what it keeps for others. */
+function storyNode(
+  node: NodeMark,
+  { lane, show, landed }: StoryInput,
+  /** Stands before a value; a phone has no room for it. */
+  name: string,
+): NodeMark {
+  const { owns, role, hinted } = lane.nodes.find(({ id }) => id === node.id) ?? {};
+  if (show.has('owners') && (owns === false || role === 'gateway'))
+    return { ...node, look: 'asks', value: hinted?.[0] ? name + hinted[0] : '' };
+  if (show.has('copies')) {
+    // Who sends a write around has it.
+    const has = landed.some((one) =>
+      isConfirmation(one) ? one.from === node.id : one.type === 'Request' && one.to === node.id,
+    );
+    return { ...node, value: has ? '✓' : '', isBehind: false };
+  }
+  return { ...node, value: show.has('values') ? name + node.value.split('=').at(-1) : '' };
 }
 
 /** The rows of nodes are as wide as what stands beside them allows. */
@@ -145,7 +182,7 @@ const BOX = { width: 88, height: 48 };
 const SMALL_BOX = { width: 52, height: 32 };
 
 function measuresOf(
-  { room, size, position, count, variant }: StoryInput,
+  { room, size, position, count, variant, lane, show }: StoryInput,
   readers: readonly ReaderView[],
   places: StripForm['places'],
 ): Measures {
@@ -155,19 +192,24 @@ function measuresOf(
   const box = isSmall ? SMALL_BOX : BOX;
   const r = isSmall ? 17 : own < 250 ? 28 : 32;
   const top = isSmall ? 26 : Math.max(30, own * (count > 1 ? 0.14 : 0.1));
-  const y = places.length > 1 ? own * 0.5 : top + r + (isSmall ? 12 : own * 0.13);
+  const y =
+    places.length > 1
+      ? own * 0.5
+      : count === 1
+        ? own * 0.4
+        : top + r + (isSmall ? (show.has('clocks') ? 36 : 12) : own * 0.13);
   // What reads at one end only leaves the other one to the nodes, and what it hears needs the room beside them.
   const beside = isSmall ? box.width + 8 : room.width * (readers.length > 1 ? 0.2 : 0.27);
-  const [first, last] = [readers[0], readers.at(-1)];
-  const isLeft = readers.length > 1 || first === undefined;
+  const besideOf = (end: number) =>
+    readers.some(({ node }) => node === lane.nodes.at(end)?.name) ? beside : 0;
   return {
     form: {
       height: isLast ? size.height - room.y - own * position : own,
       cut: isSmall ? 12 : 24,
       y,
       r,
-      from: room.x + (isLeft ? beside : 0),
-      to: room.x + room.width - (last === undefined ? 0 : beside),
+      from: room.x + besideOf(0),
+      to: room.x + room.width - besideOf(-1),
       isStory: true,
       places,
     },
@@ -204,14 +246,19 @@ function readerMark(
   const border = cuts[0]?.x ?? room.x + room.width / 2;
   const isHeard = landed.some(({ type, to }) => type === 'Response' && to === reader.id);
   const said = factOf(reader, { words, at, isHeard, show });
+  const text = reader.writes ? words.writer : words.reader;
   return {
     id: reader.id,
     x,
     y: form.y - box.height / 2,
     ...box,
-    text: words.reader,
+    text,
     selected: selection === reader.id,
-    label: words.readerAt(reader.node, said === null ? '' : [said.head, ...said.lines].join(' ')),
+    label: words.readerAt(
+      text,
+      reader.node,
+      said === null ? '' : [said.head, ...said.lines].join(' '),
+    ),
     link: isLeft ? { from: x + box.width, to: edge } : { from: edge, to: x },
     fact: said && {
       ...said,

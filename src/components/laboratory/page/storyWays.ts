@@ -1,15 +1,14 @@
 import type { FlightView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import type { LaneView } from '../laneView';
-import { inMillis } from './storyFacts';
+import { printSpan } from './sentences';
 import type { StoryTexts } from './storyTexts';
 import type { NodeMark } from './stripLayout';
 
 /** A message on its way, or the way that one has come in this step. */
 export interface WayMark {
+  /** `flight/d17`: a click asks about event 17. */
   readonly id: string;
-  /** What a click asks about. */
-  readonly event: number;
   /** A question is hollow; what carries a value, or an answer, is filled. */
   readonly look: 'asks' | 'tells' | 'died' | 'landed';
   /** As far as it has come. */
@@ -69,7 +68,6 @@ export function layoutWays(input: WaysInput): WayMark[] {
     return [
       {
         id: flight.id,
-        event: Number(flight.id.slice('flight/d'.length)),
         look: dropped !== null ? 'died' : isQuestion(flight) ? 'asks' : 'tells',
         path: pathTo(way, come),
         start: way.from,
@@ -86,10 +84,9 @@ export function layoutWays(input: WaysInput): WayMark[] {
 function comeWay(flight: FlightView, input: WaysInput): WayMark | null {
   const way = wayOf(flight, input);
   if (way === null || way.control.y === way.from.y) return null;
-  const time = inMillis(flight.dueAt - flight.sentAt);
+  const time = printSpan(flight.dueAt - flight.sentAt);
   return {
     id: flight.id,
-    event: Number(flight.id.slice('flight/d'.length)),
     look: 'landed',
     path: pathTo(way, 1),
     start: way.from,
@@ -123,6 +120,10 @@ function wayOf(
   const [a, b] = [stands(from), stands(to)];
   if (a === null || b === null) return null;
   const right = b.x > a.x ? 1 : -1;
+  const cutBetween = (start: Point, end: Point) => {
+    const share = cut === null ? 0 : (cut - start.x) / (end.x - start.x);
+    return share > 0 && share < 1 ? share : null;
+  };
   const between = nodes.some(({ x }) => (x - a.x) * right > 0 && (b.x - x) * right > 0);
   if (bow > 0 && a.isNode && b.isNode && between) {
     // Leftwards above the row, rightwards under it, so that a question and its answer do not share a line.
@@ -132,20 +133,14 @@ function wayOf(
     const rim = (one: typeof a) => ({ x: one.x, y: one.y - side * (one.half + 6) });
     const [start, end] = [rim(a), rim(b)];
     const control = { x: (a.x + b.x) / 2, y: start.y - side * 2 * rise };
-    return { from: start, control, to: end, cutAt: null };
+    return { from: start, control, to: end, cutAt: cutBetween(start, end) };
   }
   // On a phone things stand so close that a message goes from middle to middle, or nobody would see it go.
   const edge = isSmall ? 0 : right;
   const start = { x: a.x + edge * a.half, y: a.y };
   const end = { x: b.x - edge * b.half, y: b.y };
   const control = { x: (start.x + end.x) / 2, y: a.y };
-  const isCut = cut !== null && (cut - start.x) * right > 0 && (end.x - cut) * right > 0;
-  return {
-    from: start,
-    control,
-    to: end,
-    cutAt: isCut ? (cut - start.x) / (end.x - start.x) : null,
-  };
+  return { from: start, control, to: end, cutAt: cutBetween(start, end) };
 }
 
 function between(a: Point, b: Point, share: number): Point {
@@ -165,15 +160,23 @@ function pathTo(way: Way, share: number): string {
 
 /** Also what a follower passes on, and what a leader asks before it answers. */
 function isQuestion({ type, label }: FlightView): boolean {
-  return type === 'ReadIndex' || type === 'Heartbeat' || (type === 'Request' && label === '');
+  return ['ReadIndex', 'Heartbeat', 'GET'].includes(type) || (type === 'Request' && label === '');
+}
+
+/** A machine says that it has a write, in each protocol's word. */
+export function isConfirmation({ type, label, reject }: FlightView): boolean {
+  return !reject && (['AppResp', 'Appended', 'ACK'].includes(type) || (type === 'Vote' && !label));
 }
 
 /** What a message carries, as the sentence calls it; '' = a plain dot. */
-function wordsOf({ type, label, reject }: FlightView, { key, lane, words }: WaysInput): string {
+function wordsOf(flight: FlightView, { key, lane, words }: WaysInput): string {
+  const { type, label, reject } = flight;
+  if (isConfirmation(flight)) return '✓';
   switch (type) {
     case 'Request':
       return label === '' ? `${key}?` : label;
     case 'ReadIndex':
+    case 'GET':
       return `${key}?`;
     case 'Response':
       return reject ? '' : label === '' ? 'ok' : `${key}=${label}`;
