@@ -111,6 +111,9 @@ lesson:
         ko: 과반수에서 끊겼지만 e1은 아직 자기가 리더라고 믿어요.
         when: { moment: write-1 }
     noteRef: E2
+    notes:
+      en: "Do not correct a wrong answer yet. If they are stuck, ask: how many must hold a write before e1 may say “ok”?"
+      ko: 틀린 답을 아직 바로잡지 마세요. 막히면 이렇게 물어보세요. e1이 “ok”라고 하려면 몇 멤버가 쓰기를 가져야 할까요?
     ask:
       kind: choice
       at: client/writer

@@ -5,8 +5,8 @@ import { useOrrery } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 import { QrScreen } from '../sharing/QrCode';
 import { Modal } from '../shell/Modal';
-import { useClassWords } from './classTexts';
 import { brokerUrl, type Lead, pageWith, type Room } from './audience';
+import { useClassWords } from './classTexts';
 
 /** Begins a class on some broker, shows how to join it, and ends it. */
 export function ClassDialog({ room }: { readonly room: Room }) {

@@ -6,10 +6,10 @@ import { changeView, type Store } from '../../store/store';
 import { part } from '../../ui/later';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
 import { Modal } from '../shell/Modal';
+import { brokerUrl, createRoom, pageWith, type Room } from './audience';
 import { ClassDialog } from './ClassDialog';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
-import { brokerUrl, createRoom, pageWith, type Room } from './audience';
 import { pollOf } from './showing';
 
 const Speaker = part(() => import('./Speaker'), { isPage: true });

@@ -26,9 +26,9 @@ import { useAsked, useScreen, useWatching, WatchingContext } from '../lesson/wat
 import { backToLesson } from '../playback/depth';
 import { browserClock } from '../playback/drawingLoop';
 import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
+import { pageWith, type Room } from './audience';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
-import { pageWith, type Room } from './audience';
 import { minutesOf, Notes, useNow, Votes } from './SpeakerNotes';
 
 /** The presenter's own screen. What the class sees is the page itself once more, in a frame as large as the wall. */

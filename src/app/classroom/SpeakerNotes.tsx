@@ -9,9 +9,9 @@ import { Words } from '../lesson/Sentence';
 import { type Answerable, questionOf } from '../lesson/segments';
 import { useFacts, useScreen } from '../lesson/watching';
 import { isKeptBy } from '../shell/keymap';
+import type { Room } from './audience';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
-import type { Room } from './audience';
 import { pollOf } from './showing';
 
 /** What only the presenter sees of a step: notes, and the answers with the hands that each has got. */
