@@ -5,7 +5,7 @@ import type { CronJob } from '../../../../src/kube/jobs';
 import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure } from '../types';
-import { type Happening, type PodsBecome, Room, refOf } from './audience';
+import { type Happening, type PodsBecome, Room, refOf } from './room';
 import { FakeCloud, type GivenCloud } from './fakeCloud';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */

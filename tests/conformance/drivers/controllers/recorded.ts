@@ -9,7 +9,7 @@ import type {
 } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
-import { Room } from './audience';
+import { Room } from './room';
 import { EARLIER_JOB_INVARIANTS, JOB_INVARIANTS } from './jobs';
 import { CONTROLLERS } from './reconcile';
 
