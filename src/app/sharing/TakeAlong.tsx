@@ -209,8 +209,10 @@ function waresOf(part: HTMLElement, { lang, hasNodes, heading }: Staged): Ware[]
 async function posed<T>(part: HTMLElement, isSlide: boolean, take: () => Promise<T>): Promise<T> {
   part.dataset.posed = isSlide ? 'slide' : '';
   try {
-    // Measured, laid out, drawn.
-    await frames(4);
+    // A panel says the width that it was drawn for.
+    const isDrawn = () => !isSlide || Number(part.dataset.width) === part.clientWidth;
+    for (let waited = 0; !isDrawn() && waited < 300; waited += 1) await frames(1);
+    await frames(2);
     await Promise.allSettled(
       part
         .getAnimations({ subtree: true })

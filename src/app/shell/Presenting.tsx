@@ -23,7 +23,8 @@ export default function Presenting() {
     const { keyboard } = navigator as KeyboardLock;
     function onScreen(): void {
       const { view } = store.getState();
-      if (document.fullscreenElement === null && view.presenting !== null)
+      // A window that opens, such as the speaker view, takes the full screen away as well.
+      if (document.fullscreenElement === null && view.presenting !== null && document.hasFocus())
         changeView(store, togglePresenting(view));
     }
     document.addEventListener('fullscreenchange', onScreen);

@@ -133,6 +133,7 @@ function Frame(props: FrameProps) {
         className={`panel-space ${part.area}`}
         style={told.variant === 'article' || part.isLong ? undefined : { minHeight: least }}
         data-side={told.side}
+        data-width={size?.width}
         {...(part.isFoot ? { 'data-foot': part.name } : { 'data-panel': part.name })}
       >
         <FailurePlace key={part.id}>

@@ -12,7 +12,7 @@ export function drawStory(svg: SVGSVGElement, marks: StoryMarks): void {
   drawLinks(layer(root, 'links'), marks);
   drawWays(layer(root, 'ways'), marks.ways);
   drawNodes(layer(root, 'nodes'), marks.nodes);
-  drawReaders(layer(root, 'readers').call(attrs, { 'data-layer': 'readers' }), marks.readers);
+  drawReaders(layer(root, 'readers'), marks.readers);
   drawHeads(layer(root, 'heads'), marks.ways);
   drawSaid(layer(root, 'said'), marks);
 }
@@ -106,6 +106,7 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
     .call(attrs, {
       class: ({ selected }) => `reader${selected ? ' selected' : ''}`,
       'data-entity': ({ id }) => id,
+      'data-layer': (reader) => reader.layer,
       'aria-pressed': ({ selected }) => String(selected),
       'aria-label': ({ label }) => label,
     });

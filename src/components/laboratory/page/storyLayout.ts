@@ -39,6 +39,7 @@ interface PlaceMark {
 
 export interface ReaderMark {
   readonly id: string;
+  readonly layer: 'readers' | 'writers';
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -249,6 +250,7 @@ function readerMark(
   const text = reader.writes ? words.writer : words.reader;
   return {
     id: reader.id,
+    layer: layerOf(reader),
     x,
     y: form.y - box.height / 2,
     ...box,

@@ -5,8 +5,8 @@ import type { CronJob } from '../../../../src/kube/jobs';
 import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure } from '../types';
-import { type Happening, type PodsBecome, Room, refOf } from './room';
 import { FakeCloud, type GivenCloud } from './fakeCloud';
+import { type Happening, type PodsBecome, Room, refOf } from './room';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */
 export interface ReconcileCase {

@@ -9,9 +9,9 @@ import type {
 } from '../../../../src/kube/types';
 import { differ } from '../differ';
 import type { CaseFailure, Driver } from '../types';
-import { Room } from './room';
 import { EARLIER_JOB_INVARIANTS, JOB_INVARIANTS } from './jobs';
 import { CONTROLLERS } from './reconcile';
+import { Room } from './room';
 
 /** What always held in runs of the real programs, and has to hold in ours. */
 interface Invariant {
