@@ -109,7 +109,7 @@ export function createRoom(orrery: Orrery) {
     mirror.letGo();
     // What it stands at is the others' own news, and may be older than theirs.
     let isEcho = newest !== null;
-    driving = tellShown(orrery, round, (shown) => {
+    driving = tellShown(orrery, { round }, (shown) => {
       if (isEcho && isSameShown(shown, newest?.shown)) return;
       isEcho = false;
       const isOtherQuestion = shown.poll.slice(1) !== newest?.shown.poll.slice(1);
@@ -220,8 +220,10 @@ export function createRoom(orrery: Orrery) {
     });
     order({ type: 'lead', broker: String(brokerUrl(broker)), secret });
     leading?.stop();
-    leading = tellShown(orrery, round, ({ guesses: _guesses, view: _view, ...showing }) =>
-      order({ type: 'show', showing }),
+    leading = tellShown(
+      orrery,
+      { round, proves: true },
+      ({ guesses: _guesses, view: _view, ...showing }) => order({ type: 'show', showing }),
     );
   }
 

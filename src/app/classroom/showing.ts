@@ -86,13 +86,16 @@ function nameOf(orrery: Orrery): string | null {
   return JSON.stringify([where, moment, still, unanswered(guesses), openIn(view)]);
 }
 
-async function shownIn(orrery: Orrery, cue: number, round: number): Promise<Shown> {
+async function shownIn(
+  orrery: Orrery,
+  cue: number,
+  round: number,
+  isProven: boolean,
+): Promise<Shown> {
   const state = orrery.store.getState();
   const { place, playback, guesses, view, selection } = state;
   const film = filmOf(orrery);
-  const isStill = place.page === 'stage' && !film.isPlaying;
-  // What stands still carries its proof, which every follower checks.
-  const { route, view: all } = await (isStill ? orrery.address.linkOfMoment() : linkOf(state));
+  const { route, view: all } = await (isProven ? orrery.address.linkOfMoment() : linkOf(state));
   const { lang: _lang, theme: _theme, ...moment } = all;
   const card = place.page === 'lesson' && selection?.kind === 'entity' && { focus: selection.id };
   // The token of a live run is nobody else's.
@@ -116,10 +119,13 @@ export interface Telling {
   stop(): void;
 }
 
-/** Tells what is shown whenever that changes, and once a second while it plays. `round` = of the vote. */
+/**
+ * Tells what is shown whenever that changes, and once a second while it plays. `round` = of the vote. With `proves`, what
+ * stands still in Explore is told a second time with its fingerprint, which takes a while to compute.
+ */
 export function tellShown(
   orrery: Orrery,
-  round: () => number,
+  { round, proves = false }: { readonly round: () => number; readonly proves?: boolean },
   tell: (shown: Shown) => void,
 ): Telling {
   const { store, session } = orrery;
@@ -130,11 +136,17 @@ export function tellShown(
   let standing = '';
   let leaveFilm: (() => void) | undefined;
 
-  async function say(): Promise<void> {
+  async function say(isProven = false): Promise<void> {
     const own = ++ticket;
     // A run that is left meanwhile has no link any more.
-    const shown = await shownIn(orrery, cue, round()).catch(() => null);
-    if (shown !== null && own === ticket) tell(shown);
+    const shown = await shownIn(orrery, cue, round(), isProven).catch(() => null);
+    if (shown === null || own !== ticket) return;
+    tell(shown);
+    const { place, playback } = store.getState();
+    const isStill = playback.state === 'paused' || playback.state === 'atEnd';
+    if (!proves || isProven || place.page !== 'stage' || !isStill) return;
+    cue += 1;
+    await say(true);
   }
 
   /** A lesson plays films and leaves the cursor alone; whoever follows has it at the step, and so shall this window. */
