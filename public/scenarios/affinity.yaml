@@ -99,6 +99,9 @@ lesson:
         ko: 어피니티가 달라요. `must`는 반드시, `like`는 되도록이에요.
         when: { moment: both, plus: 10us }
     noteRef: S4
+    notes:
+      en: "If they are stuck, ask: which of the two wishes is a filter, and which only gives points?"
+      ko: 막히면 이렇게 물어보세요. 두 조건 중 어느 것이 필터이고, 어느 것이 점수일까요?
     ask:
       kind: choice
       at: waiting
@@ -107,8 +110,8 @@ lesson:
         - text: { en: Both, ko: 둘 다 }
           if: { path: pods.scheduled, equals: 4 }
           because:
-            en: For `must`, node-2 is not a candidate.
-            ko: "`must`에게 node-2는 후보가 아니에요."
+            en: For `must`, node-2 is not feasible.
+            ko: "`must`에게 node-2는 피지블 노드가 아니에요."
         - text: { en: Neither, ko: 둘 다 안 돼요 }
           if: { path: pods.scheduled, equals: 2 }
           because:
@@ -189,7 +192,7 @@ closing:
     en: Delete the pod `must`. Where does its replacement go?
     ko: "`must`를 지워 보세요. 새로 만들면 어디로 갈까요?"
   because:
-    en: "A replacement is a new pod. Its rule is read anew, against the labels of now."
+    en: "A replacement is a new pod. Its rule is read anew, against the labels as they are now."
     ko: "대체 파드는 새 파드예요. 지금의 라벨을 놓고 규칙을 다시 읽어요."
   deeds:
     - label: { en: Delete the pod, ko: must 지우기 }

@@ -67,8 +67,8 @@ lesson:
     stop: { moment: two }
     show: [nodes, pods, waiting, rules]
     clauses:
-      - en: "Two copies of `web`, and one rule: never on the same node."
-        ko: "`web` 두 개를 같은 노드에 두지 말라는 규칙이 있어요."
+      - en: "Two replicas of `web`, and one rule: never on the same node."
+        ko: "`web` 레플리카 둘을 같은 노드에 두지 말라는 규칙이 있어요."
         when: { moment: two }
       - en: That is anti-affinity.
         ko: 안티어피니티예요.
@@ -79,16 +79,19 @@ lesson:
       - en: So they land apart.
         ko: 그래서 따로 떠요.
         when: { moment: apart }
-      - en: If a node dies, one copy is left.
+      - en: If a node dies, one replica is left.
         ko: 노드 하나가 죽어도 하나는 남아요.
     noteRef: S5
   - from: { moment: more }
     stop: { moment: three }
     clauses:
-      - en: You ask for a third copy.
+      - en: You ask for a third replica.
         ko: 세 번째를 요청해요.
         when: { moment: three }
     noteRef: S5
+    notes:
+      en: "If they are stuck, ask: which node has no pod of web yet?"
+      ko: 막히면 이렇게 물어보세요. web 파드가 아직 없는 노드는 어디일까요?
     ask:
       kind: choice
       at: waiting
@@ -106,7 +109,7 @@ lesson:
         - text: { en: It pushes another out, ko: 다른 것을 밀어내요 }
           because:
             en: An equal cannot displace an equal.
-            ko: 우선순위가 같으면 밀어낼 수 없어요.
+            ko: 똑같이 중요한 파드는 밀어낼 수 없어요.
   - stop: { moment: told }
     answers: true
     show: [nodes, pods, waiting, rules, verdicts, message]

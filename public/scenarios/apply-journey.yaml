@@ -94,6 +94,9 @@ lesson:
         ko: 하지만 파드는 아직 없어요.
         when: { moment: told }
     noteRef: C3
+    notes:
+      en: "If they are stuck, ask: what has each of the two done so far, and is either still at work?"
+      ko: 막히면 이렇게 물어보세요. 둘은 지금까지 무엇을 했고, 아직 일하는 쪽이 있을까요?
     ask:
       kind: choice
       at: place
@@ -147,7 +150,7 @@ lesson:
     fly:
       - { type: ApiRequest, from: scheduler }
     clauses:
-      - en: It writes a node's name on the pod.
+      - en: It writes a node’s name on the pod.
         ko: 파드에 노드 이름을 적어요.
         when: { moment: bound }
       - en: Still nothing runs.
@@ -160,7 +163,7 @@ lesson:
     fly:
       - { type: ApiWatch, to: "{node}", first: 1 }
     clauses:
-      - en: That node's kubelet was watching too.
+      - en: That node’s kubelet was watching too.
         ko: 그 노드의 kubelet도 지켜보고 있었어요.
       - en: It starts the container.
         ko: 컨테이너를 시작해요.

@@ -130,6 +130,9 @@ lesson:
         ko: etcd 리더와 일하던 controller-manager가 거기 있어요.
         when: { moment: cut, plus: 10ms }
     noteRef: E2
+    notes:
+      en: "Ask: what needs etcd’s leader?"
+      ko: 무엇에 etcd 리더가 필요할까요?
     ask:
       kind: choice
       question: { en: What stops in the first seconds?, ko: 처음 몇 초 동안 무엇이 멈출까요? }
@@ -143,7 +146,7 @@ lesson:
         - text: { en: Everything, ko: 전부 }
           if: { at: reveal, path: reallyRunning.total, equals: 0 }
           because:
-            en: The leader orders changes. It runs no pod.
+            en: The leader orders changes.
             ko: 리더는 변경의 순서만 정해요.
         - text: { en: Only changes, ko: 변경만 }
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
@@ -258,7 +261,7 @@ closing:
   takeaway: *takeaway
   note: E2
   card:
-    en: "Nobody chooses once and for all: only a cut forces it, part by part. In zone a etcd refused; the kubelets went on with old news."
+    en: "Only a cut forces a choice, part by part. In zone a etcd refused; the kubelets went on with old news."
     ko: 선택은 끊겼을 때만 필요하고, 부분마다 달라요. 존 a에서 etcd는 거절했고 kubelet은 옛 소식대로 계속했어요.
   challenge:
     en: "Your own Tuesday: cut something else. Will the update get done?"
@@ -287,5 +290,5 @@ closing:
       rests: true
       actions: [{ do: heal }, { do: isolate, target: e1 }]
       because:
-        en: Yes. The other two elect a leader, and zone a’s API server turns to them. The update is finished, with no pod too many.
-        ko: 네. 남은 둘이 리더를 뽑고 존 a의 API 서버도 그쪽에 물어요. 업데이트는 끝나고 남아도는 파드도 없어요.
+        en: Yes. The other two elect a leader, and zone a’s API server turns to them. The update is finished.
+        ko: 네. 남은 둘이 리더를 뽑고 존 a의 API 서버도 그쪽에 물어요. 업데이트는 끝나요.

@@ -99,9 +99,12 @@ lesson:
     show: [first, second, names, owners, writers, values]
     clauses:
       - en: Then the link to n3 fails.
-        ko: 그런데 n3로 가는 연결이 끊겨요.
+        ko: 그런데 n3으로 가는 연결이 끊겨요.
         when: { moment: cut }
     noteRef: E2
+    notes:
+      en: "If they are stuck, ask: how many copies must agree, and which side reaches that many?"
+      ko: 막히면 이렇게 물어보세요. 사본 몇 개가 찬성해야 하고, 그만큼 닿는 쪽은 어디일까요?
     ask:
       kind: choice
       question:
@@ -124,8 +127,8 @@ lesson:
             ko: 그건 과반수의 규칙이에요. 여기서는 모두 찬성해야 해요.
         - text: { en: Nowhere, ko: 어디서도 못 써요 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
   - stop: { moment: silent }
     answers: true
     from: { moment: asked, plus: -1ms }
@@ -147,8 +150,8 @@ lesson:
     clauses:
       - en: One copy still serves whoever reaches it.
         ko: 사본 하나는 닿는 쪽에라도 답해요.
-      - en: With one machine gone, three copies do less than one.
-        ko: 머신 하나가 없으니 사본 셋이 하나보다 못해요.
+      - en: With one machine cut off, three copies do less than one.
+        ko: 머신 하나가 끊기니 사본 셋이 하나보다 못해요.
     noteRef: E3
   - stop: { moment: silent, plus: 2ms }
     show: [first, second, names, owners, writers, values, answers, letters]

@@ -86,6 +86,9 @@ lesson:
         ko: "큰 쪽에서 x는 계속 바뀌어요."
         when: { moment: changed }
     noteRef: E2
+    notes:
+      en: "If they are stuck, ask: can two of five machines know whether their x is still the newest?"
+      ko: 막히면 이렇게 물어보세요. 다섯 중 두 대는 자기 x가 아직 최신인지 알 수 있을까요?
     ask:
       kind: choice
       at: readers
@@ -100,13 +103,13 @@ lesson:
         - text: { en: Both, ko: 둘 다 }
           if: { all: [{ fact: strict, above: 0 }, { fact: other, above: 0 }] }
           because:
-            en: etcd's copy may be old, so it keeps silent.
+            en: etcd’s copy may be old, so it keeps silent.
             ko: etcd의 사본은 낡았을 수 있어서 말하지 않아요.
         - text: { en: Only the other one, ko: 다른 저장소만 }
           if: { fact: other, above: 0 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: Neither, ko: 둘 다 아니에요 }
           because:
             en: The other one needs no second machine to answer.
@@ -205,6 +208,6 @@ closing:
     en: "etcd is CP by default. Settings decide, even request by request."
     ko: etcd는 기본 설정에서 CP예요. 설정이 정하고, 요청마다 다를 수도 있어요.
   challenge:
-    en: Cut off only one machine. Does etcd still refuse anybody?
+    en: Cut off only one machine. Does etcd still leave anybody unanswered?
     ko: 머신 한 대만 끊어 보세요. etcd가 답하지 못하는 곳이 있을까요?
 lanes: [you, etcd, always]

@@ -102,11 +102,14 @@ lesson:
       - en: A checker looks at every read.
         ko: 검사기가 모든 읽기를 살펴봐요.
     noteRef: E2
+    notes:
+      en: "If they are stuck, ask: who decides the order of writes in each store?"
+      ko: 막히면 이렇게 물어보세요. 저장소마다 쓰기의 순서는 누가 정할까요?
     ask:
       kind: choice
       question:
         en: Where will it find old answers?
-        ko: 어디서 낡은 답을 찾을까요?
+        ko: 어디서 오래된 답을 찾을까요?
       reveal: 3s
       facts:
         a: { path: lab.etcd.verdict.stale, at: 3s }
@@ -115,8 +118,8 @@ lesson:
         - text: { en: Only where stamps decide, ko: 시각으로 정하는 쪽만 }
           if: { all: [{ fact: a, below: 1 }, { fact: b, above: 0 }] }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: In both, ko: 둘 다 }
           if: { fact: a, above: 0 }
           because:

@@ -91,7 +91,7 @@ lesson:
     show: [machines, call]
     clauses:
       - en: A node’s machine is rented from a provider.
-        ko: 머신은 클라우드 업체에서 빌려요.
+        ko: 노드의 머신은 클라우드 업체에서 빌려요.
       - en: The provider’s cloud-controller-manager links the two.
         ko: 업체가 만든 cloud-controller-manager가 둘을 이어요.
     noteRef: L5
@@ -105,7 +105,7 @@ lesson:
         ko: node-2가 들어와요.
         when: { moment: joined }
       - en: The manager’s own node controller asks which machine it is, and writes that on the node.
-        ko: 노드 컨트롤러가 어떤 머신인지 묻고 노드에 적어요.
+        ko: 매니저의 노드 컨트롤러가 어떤 머신인지 묻고 노드에 적어요.
         when: { moment: known, plus: 50ms }
     noteRef: L1
   - stop: { moment: routed }
@@ -172,6 +172,9 @@ lesson:
         ko: 업체는 오류 대신 “그런 머신은 없다”고 해요.
         when: { moment: denied }
     noteRef: L1
+    notes:
+      en: "If they are stuck, ask: can the manager tell this answer from a machine that is really gone?"
+      ko: 막히면 이렇게 물어보세요. 매니저는 이 답을 머신이 정말 없어진 경우와 구별할 수 있을까요?
     ask:
       kind: choice
       at: machines
@@ -182,7 +185,7 @@ lesson:
           if: { at: reveal, path: *deleted, equals: 0 }
           because:
             en: After an error it would be. “No” is an answer.
-            ko: 오류면 다시 물어요. “없다”는 답이에요.
+            ko: 오류면 다시 물어요. “없다”는 엄연한 답이에요.
         - text: { en: It is deleted, ko: 지워져요 }
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: 44s
@@ -223,7 +226,7 @@ closing:
       rests: true
       because:
         en: Its route fails at once, but that deletes nothing. Only after the grace period, 50 s without a sign of life, is the node not ready, asked about, and deleted.
-        ko: 경로는 곧 실패하지만 그것으로 지우지는 않아요. 신호 없이 유예 시간 50초가 지나 준비되지 않은 노드가 돼야 업체에 묻고 지워요.
+        ko: 라우트는 곧 실패하지만 그것으로 지우지는 않아요. 신호 없이 유예 시간 50초가 지나 준비되지 않은 노드가 돼야 업체에 묻고 지워요.
       actions: [{ do: machine, target: node-2, to: delete }]
     - label: { en: Go back and answer with an error, ko: 되돌아가서 오류로 답하기 }
       at: 39s

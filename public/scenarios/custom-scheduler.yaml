@@ -118,6 +118,9 @@ lesson:
         ko: "세 번째 파드에는 오타로 `paker`라고 적혀 있어요."
         when: { moment: third }
     noteRef: S9
+    notes:
+      en: "If they are stuck, ask: which scheduler answers to this name?"
+      ko: 막히면 이렇게 물어보세요. 이 이름을 보고 자기 일이라고 여길 스케줄러가 있을까요?
     ask:
       kind: choice
       at: pod/default/mail

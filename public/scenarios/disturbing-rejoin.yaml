@@ -125,6 +125,9 @@ lesson:
         ko: e3은 기다림이 끝날 때마다 임기를 올려 선거를 열어요.
         when: { moment: first-try }
     noteRef: E5
+    notes:
+      en: "If they are stuck, ask: what does a leader do when it hears a higher term, and what is missing from e3’s log?"
+      ko: 막히면 이렇게 물어보세요. 더 높은 임기를 들은 리더는 어떻게 하고, e3의 로그에는 무엇이 없을까요?
     ask:
       kind: choice
       at: etcd/e1
@@ -143,7 +146,7 @@ lesson:
             ko: e3에는 x=1이 없어서 아무도 뽑지 않아요.
         - text: { en: Nobody, ko: 아무도 아니에요 }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: deposed }
     answers: true
     show: [members, ownTerms, values, clients]
@@ -195,7 +198,7 @@ lesson:
         - text: { en: "No", ko: 아니요 }
           if: { fact: changes, equals: 0 }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Yes, as before", ko: "네, 아까처럼요" }
           because:
             en: Asking raises no term. There is nothing higher to hear.
@@ -224,7 +227,7 @@ closing:
     en: Stop the leader. Does pre-vote also prevent an election that is needed?
     ko: 리더를 멈춰 보세요. 사전 투표는 꼭 필요한 선거도 막을까요?
   because:
-    en: No. Who hears no leader any more says yes, and the real election follows.
+    en: No. Whoever no longer hears a leader says yes, and the real election follows.
     ko: 아니요. 리더의 소식이 끊긴 멤버는 찬성하고, 이어서 진짜 선거가 열려요.
   deeds:
     - label: { en: Stop the leader, ko: 리더 멈추기 }

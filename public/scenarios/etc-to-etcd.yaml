@@ -136,6 +136,9 @@ lesson:
         ko: 이 줄을 맨 먼저 받은 머신이 죽어요.
         when: { moment: die }
     noteRef: E1
+    notes:
+      en: "If they are stuck, ask: on how many machines was the line before this one died?"
+      ko: 막히면 이렇게 물어보세요. 이 머신이 죽기 전에 그 줄은 몇 대에 있었을까요?
     ask:
       kind: choice
       at: members
@@ -168,8 +171,8 @@ lesson:
       - { type: Request }
       - { type: Response }
     clauses:
-      - en: Both. Every member has a copy of every key.
-        ko: 둘 다예요. 멤버마다 모든 키의 사본이 있어요.
+      - en: Both. Each machine is a member, with a copy of every key.
+        ko: 둘 다예요. 이 머신들이 멤버이고, 저마다 모든 키의 사본이 있어요.
         when: { moment: both-told }
     noteRef: E1
   - stop: { moment: agreed }
@@ -191,8 +194,8 @@ lesson:
     fly:
       - { type: App, to: e1 }
     clauses:
-      - en: The dead machine starts again.
-        ko: 죽었던 머신이 다시 켜져요.
+      - en: The dead member starts again.
+        ko: 죽었던 멤버가 다시 켜져요.
         when: { moment: return }
       - en: It is told what it missed.
         ko: 놓친 것을 전해 받아요.
@@ -219,7 +222,7 @@ closing:
     en: "The difference: no machine is the only one to have it."
     ko: 차이는 어느 머신도 유일한 사본이 아니라는 점이에요.
   challenge:
-    en: Stop two of the three machines. Can you still read a key? Can you change it?
-    ko: 머신 셋 중 둘을 멈춰 보세요. 키를 읽을 수 있을까요? 바꿀 수는 있을까요?
+    en: Stop two of the three members. Can you still read a key? Can you change it?
+    ko: 멤버 셋 중 둘을 멈춰 보세요. 키를 읽을 수 있을까요? 바꿀 수는 있을까요?
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -67,6 +67,9 @@ lesson:
       - en: Three of five must have it.
         ko: 다섯 중 셋이 가져야 해요.
     noteRef: E5
+    notes:
+      en: "If they are stuck, ask: counting n1 itself, how many more make three?"
+      ko: 막히면 이렇게 물어보세요. n1 자신까지 세면 셋이 되는 데 몇이 더 필요할까요?
     ask:
       kind: choice
       question:
@@ -82,8 +85,8 @@ lesson:
         - text: { en: The second, ko: 두 번째 응답 }
           if: { before: [told, last] }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: The last, ko: 마지막 응답 }
           because:
             en: Three are enough. Nobody waits for the rest.
@@ -118,7 +121,7 @@ lesson:
       - { type: Request, from: etcd/c1, first: 1 }
     clauses:
       - en: Now n3 stops.
-        ko: 이제 n3가 멈춰요.
+        ko: 이제 n3이 멈춰요.
         when: { moment: stop }
       - en: The next write comes.
         ko: 다음 쓰기가 와요.
@@ -141,9 +144,9 @@ lesson:
         - text: { en: There and back, ko: 먼 곳을 왕복할 만큼 }
           if: { fact: slow, below: 120 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
-        - text: { en: Until n3 is back, ko: n3가 돌아올 때까지 }
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
+        - text: { en: Until n3 is back, ko: n3이 돌아올 때까지 }
           because:
             en: Any three will do, and four are running.
             ko: 어느 셋이든 돼요. 넷이 돌고 있어요.
@@ -189,7 +192,7 @@ closing:
     ko: 과반수까지 가는 이 길이, 끊기지 않아도 etcd가 일관성에 치르는 값이에요.
   challenge:
     en: Start n3 again and stop both far members. How long do writes take?
-    ko: n3를 다시 켜고 먼 멤버 둘을 멈춰 보세요. 쓰기는 얼마나 걸릴까요?
+    ko: n3을 다시 켜고 먼 멤버 둘을 멈춰 보세요. 쓰기는 얼마나 걸릴까요?
   because:
     en: "A few milliseconds again: the three that are near are a majority by themselves."
     ko: 다시 몇 ms예요. 가까운 셋만으로 과반수니까요.

@@ -105,7 +105,7 @@ lesson:
     show: [nodes, waiting, needs]
     clauses:
       - en: A pod needs a node, a machine to run on.
-        ko: 파드에는 노드, 곧 돌아갈 머신이 필요해요.
+        ko: 파드가 돌려면 머신, 곧 노드가 필요해요.
         when: { moment: created }
       - en: There are nine.
         ko: 노드는 아홉 개예요.
@@ -120,6 +120,9 @@ lesson:
         ko: 이 파드를 받을 수 있는지 따져 봐요.
         when: { moment: chosen }
     noteRef: S1
+    notes:
+      en: "If they are stuck, ask: is the SSD something the pod would like, or something it needs?"
+      ko: 막히면 이렇게 물어보세요. SSD는 있으면 좋은 것일까요, 꼭 있어야 하는 것일까요?
     ask:
       kind: choice
       at: nodes
@@ -133,7 +136,7 @@ lesson:
           because:
             en: The pod needs `disk=ssd`. One unmet need is enough.
             ko: "`disk=ssd`가 필요해요. 하나만 어긋나도 빠져요."
-        - text: { en: It is ruled out, ko: 후보에서 빠져요 }
+        - text: { en: It is ruled out, ko: 아예 빠져요 }
           if: { fact: left, equals: 3 }
   # A search takes a millisecond. It is told in three steps, before its result is stored.
   - stop: { moment: chosen, plus: 10us }
@@ -209,8 +212,8 @@ closing:
     en: Add one node on which it fits.
     ko: 이 파드가 들어갈 노드를 하나 넣어 보세요.
   because:
-    en: "A waiting pod is tried again when a node joins. Its whole request must fit on one node."
-    ko: "노드가 들어오면 기다리던 파드를 다시 시도해요. request 전부가 한 노드에 들어가야 해요."
+    en: "A waiting pod is tried again when a node joins. All that it needs must fit on one node."
+    ko: "노드가 들어오면 기다리던 파드를 다시 시도해요. 필요한 양이 전부 한 노드에 들어가야 해요."
   deeds:
     - label: { en: Add a node with 4 CPU, ko: CPU 4개 노드 넣기 }
       at: 13s

@@ -4,7 +4,7 @@ metadata:
   name: figure-8
   title: { en: "Figure 8: counting is not enough", ko: "그림 8: 세기만 해서는 안 되는 이유" }
   summary:
-    en: The Raft paper's figure 8, with its rule and without. Without it a write that was answered ok is lost.
+    en: The Raft paper’s figure 8, with its rule and without. Without it a write that was answered ok is lost.
     ko: Raft 논문의 그림 8을 규칙을 켜고 한 번, 끄고 한 번 실행해요. 끄면 ok라고 답한 쓰기가 사라져요.
   question: { en: Is a majority always enough?, ko: 과반수면 언제나 충분할까요? }
   topic: etcd
@@ -175,6 +175,9 @@ lesson:
       - { en: e1 leads again., ko: e1이 다시 리더예요., when: { moment: leads-c } }
       - { en: Now three of five have x=1., ko: 이제 셋이 x=1을 가졌어요., when: { moment: copied } }
     noteRef: E5
+    notes:
+      en: "If they are stuck, ask: in which term was x=1 written, and what does e5 have in its place?"
+      ko: 막히면 이렇게 물어보세요. x=1은 어느 임기에 쓰였고, e5는 그 자리에 무엇을 갖고 있을까요?
     ask:
       kind: choice
       at: client/writer
@@ -184,11 +187,11 @@ lesson:
         - text: { en: "Yes, three are a majority", ko: "네, 셋이면 과반수예요" }
           if: { moment: told }
           because:
-            en: That is enough only for entries of the leader's own term.
+            en: That is enough only for entries of the leader’s own term.
             ko: 그것은 리더 자기 임기의 항목일 때만 충분해요.
         - text: { en: Not yet, ko: 아직 못 받아요 }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: cut, plus: 150ms }
     answers: true
     fly: [{ type: AppResp, from: e3, first: 1 }]
@@ -212,7 +215,7 @@ lesson:
       question: { en: Who can get all three votes?, ko: 누가 세 표를 다 얻을 수 있을까요? }
       reveal: { moment: leads-d }
       options:
-        - text: { en: "e3, with the majority's x=1", ko: 과반수의 x=1을 가진 e3 }
+        - text: { en: "e3, with the majority’s x=1", ko: 과반수의 x=1을 가진 e3 }
           if: { path: etcd.members.e3.role, equals: leader }
           because:
             en: e5 votes for no log that ends in an older term than its own.
@@ -220,10 +223,10 @@ lesson:
         - text: { en: "e5, with its lonely y=1", ko: y=1을 혼자 가진 e5 }
           if: { path: etcd.members.e5.role, equals: leader }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: Nobody, ko: 아무도 못 얻어요 }
           because:
-            en: Logs need not be equal. The candidate's must be no older.
+            en: Logs need not be equal. The candidate’s must be no older.
             ko: 로그가 같을 필요는 없어요. 후보의 로그가 더 낡지만 않으면 돼요.
   - stop: { moment: settled }
     answers: true
@@ -277,7 +280,7 @@ closing:
     en: Older entries are committed along with a new one. etcd has no switch for this rule of Raft.
     ko: 옛 항목은 새 항목과 함께 커밋돼요. 실제 etcd에서는 Raft의 이 규칙을 끌 수 없어요.
   challenge:
-    en: Go back to the first time, and heal the network when e1 returns. Does x=1 get its “ok”?
+    en: Go back to the first story, and heal the network when e1 returns. Does x=1 get its “ok”?
     ko: 첫 번째 이야기로 돌아가 e1이 돌아올 때 네트워크를 이어 보세요. x=1은 “ok”를 받을까요?
   because:
     en: Yes. A new leader adds an empty entry of its own term. Once three have that, x=1 is committed with it.

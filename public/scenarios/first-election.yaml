@@ -62,6 +62,9 @@ lesson:
     clauses:
       - en: Each waits for word from a leader. Its arc is the time left.
         ko: 저마다 리더의 소식을 기다려요. 둘레의 호는 남은 시간이에요.
+    notes:
+      en: "If they are stuck, ask: which arc is the shortest?"
+      ko: 막히면 이렇게 물어보세요. 어느 호가 가장 짧을까요?
     ask:
       kind: entity
       at: members
@@ -78,7 +81,7 @@ lesson:
     fly: [{ type: Vote }]
     facts: { id: { memberOf: asked } }
     clauses:
-      - en: "{id}'s wait ends first."
+      - en: "{id}’s wait ends first."
         ko: "{id}의 기다림이 가장 먼저 끝나요."
         when: { moment: asked }
       - en: It asks the others for their votes.
@@ -143,7 +146,7 @@ lesson:
       - en: "Ten times a second {id} sends a heartbeat: I am here."
         ko: "{id:은/는} 1초에 열 번 하트비트로 여기 있다고 알려요."
         when: { moment: beat, plus: -9ms }
-      - en: So nobody's wait runs out.
+      - en: So nobody’s wait runs out.
         ko: 그래서 누구의 기다림도 끝나지 않아요.
         when: { moment: third-beat }
     noteRef: E5

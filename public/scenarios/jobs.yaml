@@ -147,6 +147,9 @@ lesson:
         ko: 회색 칸 하나하나가 놓친 실행이에요.
         when: 50529s
     noteRef: C3
+    notes:
+      en: "If they are stuck, ask: after a night without backups, how many would you want in the morning?"
+      ko: 막히면 이렇게 물어보세요. 밤새 백업을 놓쳤다면 아침에 몇 번을 하고 싶을까요?
     ask:
       kind: choice
       at: minutes

@@ -98,6 +98,9 @@ lesson:
   - stop: { moment: dies, plus: 10ms }
     clauses:
       - { en: The app dies without a word., ko: 앱이 말없이 죽어요., when: { moment: dies } }
+    notes:
+      en: "If they are stuck, ask: how could etcd notice that the app has died?"
+      ko: 막히면 이렇게 물어보세요. 앱이 죽은 것을 etcd는 어떻게 알아챌 수 있을까요?
     ask:
       kind: choice
       at: client/web
@@ -107,12 +110,12 @@ lesson:
         - text: { en: At once, ko: 바로 }
           if: { before: [gone, over] }
           because:
-            en: etcd does not ask who is alive. It only counts.
-            ko: etcd는 누가 살아 있는지 묻지 않아요. 시간만 세요.
+            en: etcd does not ask who is alive. It only counts the time.
+            ko: etcd는 누가 살아 있는지 묻지 않아요. 시간만 재요.
         - text: { en: When the lease runs out, ko: 리스가 끝날 때 }
           if: { moment: gone }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Never, nobody deletes it", ko: 아무도 안 지우니 남아요 }
           because:
             en: A key on a lease is deleted by etcd itself.
@@ -145,10 +148,10 @@ closing:
     ko: 쿠버네티스는 이벤트를 이런 리스에 묶어요. 그래서 한 시간 뒤에 사라져요.
   challenge:
     en: Only e1 counts the time. Stop it after the app has died. When does the key go?
-    ko: 시간은 e1만 세요. 앱이 죽은 뒤에 e1을 멈춰 보세요. 키는 언제 사라질까요?
+    ko: 시간은 e1만 재요. 앱이 죽은 뒤에 e1을 멈춰 보세요. 키는 언제 사라질까요?
   because:
     en: Later. Whoever takes over from e1 does not know how much was left, and counts from the start.
-    ko: 더 늦게 사라져요. e1을 이어받은 멤버는 얼마가 남았는지 몰라서 처음부터 다시 세요.
+    ko: 더 늦게 사라져요. e1을 이어받은 멤버는 얼마가 남았는지 몰라서 처음부터 다시 재요.
   deeds:
     - label: { en: Go back and stop e1, ko: 돌아가서 e1 멈추기 }
       at: 9s

@@ -81,6 +81,9 @@ lesson:
         ko: 리더가 로그에 덧붙여요.
         when: { moment: appended }
     noteRef: E5
+    notes:
+      en: "If they are stuck, ask: for each answer, what happens if one member dies right then?"
+      ko: 막히면 이렇게 물어보세요. 답마다, 바로 그때 멤버 하나가 죽으면 어떻게 될까요?
     ask:
       kind: choice
       at: client/writer
@@ -95,7 +98,7 @@ lesson:
         - text: { en: When two have it, ko: 둘이 가졌을 때 }
           if: { before: [told, far-copied] }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: When all three have it, ko: 셋 모두 가졌을 때 }
           because:
             en: Then one dead member would stop every write.
@@ -107,8 +110,8 @@ lesson:
       - en: "e2, a follower, saves a copy."
         ko: 팔로워 e2가 사본을 저장해요.
         when: { moment: copied }
-      - en: "Two of three have x=1: it is final, or committed."
-        ko: 셋 중 둘이 가지면 확정이에요. 이것이 커밋이에요.
+      - en: "Two of three, a majority, have x=1: it is final, or committed."
+        ko: 과반수인 둘이 가지면 확정이에요. 이것이 커밋이에요.
         when: { moment: committed }
     noteRef: E5
   - stop: { moment: told }
@@ -124,7 +127,7 @@ lesson:
   - stop: { moment: near-commit }
     fly: [{ type: App, to: e2 }, { type: App, label: x=1, to: e3 }]
     clauses:
-      - { en: Only the leader counts the copies., ko: 사본은 리더만 세요. }
+      - { en: Only the leader counts the copies., ko: 사본을 세는 것은 리더뿐이에요. }
       - en: e2 learns of the commit afterwards.
         ko: e2는 커밋된 것을 나중에 전해 들어요.
         when: { moment: near-commit }

@@ -124,6 +124,9 @@ lesson:
       - en: "Each second n1 also added to a list, for {gap}."
         ko: "n1은 {gap} 동안 1초에 하나씩 목록에도 더했어요."
     noteRef: E3
+    notes:
+      en: "If they are stuck, ask: which of these additions has any other machine seen?"
+      ko: 막히면 이렇게 물어보세요. 이 항목 중 다른 머신이 본 것이 있을까요?
     ask:
       kind: choice
       question:
@@ -145,8 +148,8 @@ lesson:
             ko: 끊긴 뒤로는 하나도 n1을 벗어나지 못했어요.
         - text: { en: All since the cut, ko: 끊긴 뒤의 전부 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
   - stop: 49s
     answers: true
     from: { moment: heal, plus: -5ms }
@@ -158,7 +161,7 @@ lesson:
         ko: n1은 새 프라이머리를 따르며 자기 쓰기를 버려요.
         when: 49s
       - en: "Above, it had said “ok” to {gone} of them."
-        ko: "위에서는 그중 {gone}개에 “ok”라고 했었어요."
+        ko: "위에서는 그중 {gone}개에 “ok”라고 했어요."
         when: 49s
     noteRef: E3
 closing:
@@ -173,8 +176,8 @@ closing:
     en: "A third store stops saying “ok” after ten seconds alone. Heal the cut early: does it lose anything?"
     ko: 셋째 저장소는 혼자 남은 지 십 초가 지나면 “ok”를 멈춰요. 일찍 이어 보세요. 그래도 잃는 것이 있을까요?
   because:
-    en: Yes, the writes of those ten seconds, counted at the foot of its column. A fence limits the loss; only a majority prevents it.
-    ko: 네, 그 십 초 동안의 쓰기예요. 열 맨 아래에 세어 두었어요. 제한은 손실을 줄일 뿐이고, 막는 것은 과반수예요.
+    en: Yes, the writes of those ten seconds, counted at the foot of its column. Stopping limits the loss; only a majority prevents it.
+    ko: 네, 그 십 초 동안의 쓰기예요. 열 맨 아래에 세어 두었어요. 멈추는 것은 손실을 줄일 뿐이고, 막는 것은 과반수예요.
   deeds:
     - label: { en: Heal early, ko: 일찍 잇기 }
       at: 22s

@@ -185,7 +185,7 @@ lesson:
       - { type: Response, to: writer-2 }
     clauses:
       - en: A second writer sends x=2 there.
-        ko: 두 번째 클라이언트가 그쪽에 x=2를 써요.
+        ko: 또 다른 쓰는 쪽이 거기로 x=2를 보내요.
         when: { moment: write-2 }
       - en: Three confirm it, and it hears “ok”.
         ko: 셋이 확인하자 “ok”를 받아요.

@@ -88,6 +88,9 @@ lesson:
         ko: "하루 종일 `cache`에 물어볼 `web`이 와요."
         when: { moment: created }
     noteRef: S7
+    notes:
+      en: "If they are stuck, ask: where is it written that web talks to cache?"
+      ko: 막히면 이렇게 물어보세요. web이 cache와 통신한다는 것은 어디에 적혀 있을까요?
     ask:
       kind: choice
       at: zones
@@ -153,7 +156,7 @@ closing:
     ko: "저절로는 아니에요. topologyKey가 존인 podAffinity가 필요해요."
   challenge:
     en: "Fill zone b, and make the preference a requirement."
-    ko: "존 b를 채우고 바람을 필수로 바꿔 보세요."
+    ko: "존 b를 채우고 “되도록”을 “반드시”로 바꿔 보세요."
   because:
     en: "A requirement is a filter. The pod waits rather than run in another zone."
     ko: "필수 조건은 필터예요. 파드는 다른 존에서 도느니 기다려요."

@@ -76,7 +76,7 @@ lesson:
     clauses:
       - en: Every ten seconds each node says that it is alive.
         ko: 노드는 십 초마다 살아 있다고 알려요.
-      - en: Each stroke is a sign that the node controller heard.
+      - en: Each stroke is one such sign, heard by the node controller.
         ko: 노드 컨트롤러가 들은 신호가 세로줄 하나씩이에요.
         when: 39s
     noteRef: C1
@@ -91,10 +91,13 @@ lesson:
         ko: 거기에는 디플로이먼트 `web`의 파드가 하나 있어요.
         when: 60s
     noteRef: C1
+    notes:
+      en: "If they are stuck, ask: how does a dead node differ from a slow network, seen from outside?"
+      ko: 막히면 이렇게 물어보세요. 밖에서 보면 죽은 노드와 느린 네트워크는 무엇이 다를까요?
     ask:
       kind: choice
       at: clock
-      question: { en: When does a replacement start?, ko: 대신할 파드는 언제 뜰까요? }
+      question: { en: When does a replacement start?, ko: 대체 파드는 언제 뜰까요? }
       reveal: { moment: replaced }
       options:
         - text: { en: In a few seconds, ko: 몇 초 뒤 }

@@ -86,6 +86,9 @@ lesson:
         ko: 이 라벨을 nodeSelector로 적은 파드가 와요.
         when: { moment: created }
     noteRef: S3
+    notes:
+      en: "If they are stuck, ask: which comes first, filtering or points?"
+      ko: 막히면 이렇게 물어보세요. 필터링과 점수 매기기 중 무엇이 먼저일까요?
     ask:
       kind: entity
       among: node

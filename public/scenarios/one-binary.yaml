@@ -91,6 +91,9 @@ lesson:
         ko: 곧이어 파드도 하나 지워져요.
         when: 14700ms
     noteRef: C4
+    notes:
+      en: "If they are stuck, ask: how does the other copy learn that it may begin?"
+      ko: 막히면 이렇게 물어보세요. 다른 사본은 시작해도 된다는 것을 어떻게 알까요?
     ask:
       kind: choice
       at: pods
@@ -102,14 +105,14 @@ lesson:
           because:
             en: The other copy may not begin before the lease has run out.
             ko: 리스가 끝나기 전에는 시작할 수 없어요.
-        - text: { en: In 15 to 20 s, ko: 15~20 s 뒤에 }
+        - text: { en: In 15 to 20 s, ko: 15~20초 뒤에 }
           if: { moment: made }
           because:
             { en: In this run nobody took over., ko: 이번 실행에서는 아무도 이어받지 않았어요. }
         - text: { en: Never, ko: "안 돼요, 아무도 못 봤으니까요" }
           because:
             en: Whoever takes over counts the pods anew.
-            ko: 이어받은 쪽이 파드를 새로 세요.
+            ko: 이어받은 쪽이 파드를 새로 세어 봐요.
   - stop: { moment: made }
     answers: true
     through: [15s]

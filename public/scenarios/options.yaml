@@ -2,9 +2,9 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: options
-  title: { en: Switches of the API server, ko: apiserver의 스위치들 }
+  title: { en: Switches of the API server, ko: API 서버의 스위치들 }
   summary:
-    en: The API server's options decide what passes. They are read when it starts.
+    en: The API server’s options decide what passes. They are read when it starts.
     ko: API 서버의 옵션이 무엇을 통과시킬지 정해요. 옵션은 시작할 때 읽어요.
   question:
     en: Can a switch stop even the admin?
@@ -112,6 +112,9 @@ lesson:
       - en: This switch is off. As admin, you ask for a privileged pod.
         ko: 이 스위치를 끄고, 관리자인 내가 privileged 파드를 요청해요.
     noteRef: A3
+    notes:
+      en: "If they are stuck, ask: does this switch depend on who asks? The station is hard to guess, so let them guess."
+      ko: 막히면 이렇게 물어보세요. 이 스위치는 누가 요청했는지를 따질까요? 어느 곳인지는 알기 어려우니 짐작만 하게 두세요.
     ask:
       kind: choice
       at: stations
@@ -138,7 +141,7 @@ lesson:
     lasts: 2400ms
     clauses:
       - en: It sounds like admission, but this switch is built into validation.
-        ko: 승인 같지만, 이 스위치는 잘 적었는지 보는 단계에 들어 있어요.
+        ko: 승인 제어 같지만, 이 스위치는 잘 적었는지 보는 요청 검증에 있어요.
         when: { moment: refused }
     noteRef: A3
   - from: { moment: second-sent }
@@ -171,7 +174,7 @@ lesson:
           because:
             en: This file is read once, at the start.
             ko: 이 파일은 시작할 때 한 번만 읽어요.
-        - text: { en: Only after a restart, ko: 다시 시작해야 돼요 }
+        - text: { en: Only after a restart, ko: 다시 시작해야 알아봐요 }
       facts:
         code: { field: code, of: answered }
   - stop: { moment: still }
@@ -221,7 +224,7 @@ lesson:
     noteRef: A3
 closing:
   takeaway:
-    en: The API server's options decide what passes. They are read when it starts.
+    en: The API server’s options decide what passes. They are read when it starts.
     ko: API 서버의 옵션이 무엇을 통과시킬지 정해요. 옵션은 시작할 때 읽어요.
   note: A3
   card:

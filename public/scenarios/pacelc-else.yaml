@@ -100,6 +100,9 @@ lesson:
         ko: 그래서 리더에게 물어봐요.
         when: { moment: passed }
     noteRef: E4
+    notes:
+      en: "If they are stuck, ask: how does the leader know that it still leads? Then count the trips."
+      ko: 막히면 이렇게 물어보세요. 리더는 아직 리더라는 것을 어떻게 알까요? 그다음 오가는 횟수를 세게 하세요.
     ask:
       kind: choice
       at: lab/majority/c5
@@ -134,7 +137,7 @@ lesson:
       - { type: ReadIndexResp, to: majority/n5, first: 1 }
       - { type: Response, to: majority/c5, first: 1 }
     clauses:
-      - en: "{far} there, twice that for the leader's own question, {far} back."
+      - en: "{far} there, twice that for the leader’s own question, {far} back."
         ko: "가는 데 {far}, 리더가 묻는 데 그 두 배, 돌아오는 데 {far} 걸려요."
         when: { moment: told }
     noteRef: E4
@@ -170,7 +173,7 @@ lesson:
         - text: { en: "No, only a cut makes copies differ", ko: "아니요, 끊겨야 사본이 달라져요" }
           if: { fact: old, below: 1 }
           because:
-            en: News needs 40 ms, too. Who reads earlier reads the old.
+            en: News needs 40 ms, too. An earlier read gets the old value.
             ko: 소식도 40 ms가 걸려요. 그 전에 읽으면 옛 값이에요.
         - text: { en: "No, the member asks the leader", ko: "아니요, 멤버가 리더에게 물어요" }
           because:

@@ -109,9 +109,12 @@ lesson:
     show: [strict, names, places]
     clauses:
       - en: The link is back, and n3 moves to a third place.
-        ko: 다시 이어졌고, n3가 셋째 장소로 옮겨요.
+        ko: 다시 이어졌고, n3이 셋째 장소로 옮겨 가요.
         when: { moment: heal, plus: 1ms }
     noteRef: E4
+    notes:
+      en: "If they are stuck, ask: how far away is the nearest majority now, and does a cut leave it whole?"
+      ko: 막히면 이렇게 물어보세요. 이제 가장 가까운 과반수는 얼마나 멀고, 끊겨도 그대로 남을까요?
     ask:
       kind: choice
       question:
@@ -125,8 +128,8 @@ lesson:
         - text: { en: To the right, ko: 오른쪽으로 }
           if: { all: [{ fact: away, above: 20 }, { fact: up, above: 0.55 }] }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: Right and down, ko: 오른쪽 아래로 }
           if: { fact: away, above: 20 }
           because:
@@ -135,7 +138,7 @@ lesson:
         - text: { en: Nowhere, ko: 제자리예요 }
           because:
             en: n3 was the third of the near majority.
-            ko: n3는 가까운 과반수의 셋째였어요.
+            ko: n3은 가까운 과반수의 셋째였어요.
   - stop: 15s
     answers: true
     from: { moment: heal, plus: 20ms }

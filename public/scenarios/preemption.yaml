@@ -95,10 +95,13 @@ lesson:
     clauses:
       - en: Both nodes are full.
         ko: 두 노드가 꽉 찼어요.
-      - en: "`pay` arrives, more important than all."
+      - en: "`pay` arrives, the most important pod."
         ko: 가장 중요한 파드 `pay`가 와요.
         when: { moment: created }
     noteRef: S1
+    notes:
+      en: "If they are stuck, ask: which pod matters least, and is its room enough?"
+      ko: 막히면 이렇게 물어보세요. 가장 덜 중요한 파드는 무엇이고, 그 자리면 충분할까요?
     ask:
       kind: entity
       among: pod
@@ -115,7 +118,7 @@ lesson:
     answers: true
     clauses:
       - en: "The pod `report`: it has the lowest priority, and frees enough room."
-        ko: 우선순위가 가장 낮고 자리도 충분한 `report`예요.
+        ko: 우선순위가 가장 낮고 내줄 자리도 충분한 `report`예요.
         when: { moment: marked }
       - en: That is preemption.
         ko: 이것이 선점이에요.

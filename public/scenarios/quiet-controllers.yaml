@@ -121,6 +121,9 @@ lesson:
         ko: 안은 비어 보이는데 `Terminating`에 머물러요.
         when: 61200ms
     noteRef: C3
+    notes:
+      en: "If they are stuck, ask: how can anybody be sure that a namespace is empty?"
+      ko: 막히면 이렇게 물어보세요. 네임스페이스가 비었다는 것을 어떻게 확신할 수 있을까요?
     ask:
       kind: choice
       at: account
@@ -133,7 +136,7 @@ lesson:
         - text: { en: An answer that never comes, ko: 끝내 오지 않는 답 }
           if: { at: reveal, path: *reason, equals: DiscoveryFailed }
           because: { en: In this run all have answered., ko: 이번 실행에서는 모두 답했어요. }
-        - text: { en: A timeout, ko: 제한 시간 }
+        - text: { en: A time-out, ko: 시간 초과 }
           because:
             { en: There is none. It would wait for ever., ko: 그런 것은 없어요. 끝없이 기다려요. }
   - stop: 61300ms

@@ -170,6 +170,9 @@ lesson:
       - en: “Strict” wants the newest, “local” whatever e1 has.
         ko: “엄격”은 최신 값을, “로컬”은 e1이 가진 값을 원해요.
         when: { moment: read-local }
+    notes:
+      en: "If they are stuck, ask: what can e1 say alone, and for what does it need another member?"
+      ko: 막히면 이렇게 물어보세요. e1이 혼자 말할 수 있는 것과 다른 멤버가 있어야 하는 것은 무엇일까요?
     ask:
       kind: choice
       at: clients
@@ -184,8 +187,8 @@ lesson:
         - text: { en: Only the local reader, ko: 로컬 읽기만 }
           if: { path: clients.local.ok, atLeast: 1 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: Neither, ko: 둘 다 못 받아요 }
           because:
             en: What e1 has, it can tell alone.
@@ -239,8 +242,8 @@ lesson:
           because:
             en: "e2 would have to lead, and e1 votes for nobody who knows less."
             ko: "그러려면 리더여야 하는데, e1은 자기보다 뒤처진 멤버를 뽑지 않아요."
-        - text: { en: It takes effect after all, ko: 결국 반영돼요 }
-          because: { en: In this run it was not., ko: 이번 실행에서는 아니었어요. }
+        - text: { en: It is committed after all, ko: 결국 커밋돼요 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
     noteRef: E5
   - stop: { moment: late-commit, plus: 20ms }
     answers: true

@@ -171,7 +171,7 @@ lesson:
     lasts: 1800ms
     clauses:
       - en: It knows Bob.
-        ko: Bob은 알아요.
+        ko: Bob이 누구인지는 알아요.
       - en: "But he may not create pods: `Forbidden`."
         ko: "하지만 파드를 만들 권한이 없어요: `Forbidden`."
         when: { moment: forbidden }
@@ -181,8 +181,11 @@ lesson:
     show: [stations, request, rights, quota]
     clauses:
       - en: Ann may. But her pod names a port that cannot exist, and the quota is used up.
-        ko: Ann은 돼요. 하지만 파드에 있을 수 없는 포트를 적었고 쿼터도 다 찼어요.
+        ko: Ann은 권한이 있어요. 하지만 파드에 있을 수 없는 포트를 적었고 쿼터도 다 찼어요.
     noteRef: A2
+    notes:
+      en: "If they are stuck, ask: which of the two stations does the request reach first?"
+      ko: 막히면 이렇게 물어보세요. 요청은 두 곳 중 어디에 먼저 닿을까요?
     ask:
       kind: choice
       at: stations

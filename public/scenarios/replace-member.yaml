@@ -88,8 +88,11 @@ lesson:
     show: [members, leader, disks, voters, newcomer, clients]
     fly: [{ type: Request, from: we }]
     clauses:
-      - en: We ask etcd to add a new machine, e4. It is not started yet.
+      - en: You ask etcd to add a new machine, e4. It is not started yet.
         ko: 아직 켜지 않은 새 머신 e4를 추가해 달라고 해요.
+    notes:
+      en: "If they are stuck, ask: what is a majority of four, and how many members are running?"
+      ko: 막히면 이렇게 물어보세요. 넷의 과반수는 몇이고, 지금 도는 멤버는 몇일까요?
     ask:
       kind: choice
       at: clients
@@ -101,13 +104,13 @@ lesson:
           because:
             en: With e3 dead, that would cost the majority.
             ko: e3이 죽어 있어서 과반수를 잃게 돼요.
-        - text: { en: It puts e4 in e3's place, ko: e3 자리에 e4를 넣어요 }
+        - text: { en: It puts e4 in e3’s place, ko: e3 자리에 e4를 넣어요 }
           if: { path: clients.we.last.outcome, equals: ok }
           because:
             en: etcd cannot know that e3 is gone for good.
             ko: etcd는 e3이 영영 사라졌는지 알 수 없어요.
         - text: { en: It refuses, ko: 거절해요 }
-          because: { en: In this run it did not., ko: 이번 실행에서는 아니었어요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: add-told }
     answers: true
     show: [members, leader, disks, voters, newcomer, supposed, clients]
@@ -125,7 +128,7 @@ lesson:
     show: [members, leader, disks, voters, newcomer, removed, clients]
     fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
-      - en: So we remove e3 first.
+      - en: So you remove e3 first.
         ko: 그래서 e3부터 제거해요.
       - en: Now a majority is two of two, and both are running.
         ko: 이제 과반수는 둘 중 둘이고, 둘 다 돌고 있어요.
@@ -137,7 +140,7 @@ lesson:
     clauses:
       - en: Now e4 may join.
         ko: 이제 e4를 추가할 수 있어요.
-      - en: "We add it as a learner: no vote, and it does not count."
+      - en: "You add it as a learner: no vote, and it does not count."
         ko: 투표권 없이 수에도 안 드는 러너(learner)로 넣어요.
         when: { moment: added }
     ask:
@@ -146,14 +149,14 @@ lesson:
       question: { en: When can e4 get its vote?, ko: e4는 언제 투표권을 받을까요? }
       reveal: { moment: early-told }
       options:
-        - text: { en: Whenever we ask, ko: 요청하면 언제든지 }
+        - text: { en: Whenever you ask, ko: 요청하면 언제든지 }
           if: { path: clients.we.last.outcome, equals: ok }
           because:
             en: Without the data it would hold writes up.
-            ko: 빈 e4를 쓰기가 기다려야 할 수 있어요.
+            ko: 데이터가 없으면 쓰기를 늦출 수 있어요.
         - text: { en: Once it has the data, ko: 데이터를 다 받은 뒤에 }
           if: { path: clients.we.last.text, contains: in sync }
-          because: { en: In this run it was not so., ko: 이번 실행에서는 아니었어요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: At the next election, ko: 다음 선거 때 }
           because:
             en: An election does not change who counts.
@@ -163,9 +166,9 @@ lesson:
     answers: true
     fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
-      - en: We try to give it a vote at once.
+      - en: You try to give it a vote at once.
         ko: 곧바로 투표권을 줘 봐요.
-      - en: "etcd refuses: e4's disk is still empty."
+      - en: "etcd refuses: e4’s disk is still empty."
         ko: etcd는 거절해요. e4의 디스크가 아직 비어 있거든요.
         when: { moment: early-told }
   - stop: { moment: copied, plus: 5ms }
@@ -173,7 +176,7 @@ lesson:
     show: [members, leader, disks, voters, newcomer]
     fly: [{ type: App, to: e4 }]
     clauses:
-      - en: We start e4, and it copies the leader's data.
+      - en: You start e4, and it copies the leader’s data.
         ko: e4를 켜면 리더의 데이터를 복사해요.
       - en: It does not count yet, so nobody waits for it.
         ko: 아직 멤버 수에 들지 않으니 아무도 e4를 기다리지 않아요.
@@ -184,7 +187,7 @@ lesson:
     show: [members, leader, disks, voters, newcomer, clients]
     fly: [{ type: Request, from: we }, { type: Response, to: we }]
     clauses:
-      - en: We ask again, and e4 gets its vote.
+      - en: You ask again, and e4 gets its vote.
         ko: 다시 요청하자 e4가 투표권을 받아요.
         when: { moment: promoted }
       - en: etcd can survive a death again.

@@ -75,7 +75,7 @@ lesson:
     show: [wanted, nodes, pods]
     clauses:
       - en: "A pod is one running copy of your app, web."
-        ko: "파드는 돌아가는 내 앱 web 한 벌이에요."
+        ko: "파드는 내 앱 web의 실행 중인 사본이에요."
         when: { moment: one }
       - en: You asked for three.
         ko: 세 개를 원한다고 했어요.
@@ -88,6 +88,9 @@ lesson:
         ko: "하나를 지워요. 끝나는 중이라 Terminating이에요."
         when: { moment: marked }
     noteRef: C2
+    notes:
+      en: "If they are stuck, ask: did you delete a pod, or your request for three?"
+      ko: 막히면 이렇게 물어보세요. 지운 것은 파드일까요, 세 개를 원한다는 요청일까요?
     ask:
       kind: choice
       at: gap
@@ -159,7 +162,7 @@ lesson:
     show: [wanted, nodes, pods, controller, labels, surplus]
     clauses:
       - en: Four is as wrong as two.
-        ko: 넷도 둘만큼 틀린 수예요.
+        ko: 둘이 틀렸듯 넷도 틀린 수예요.
       - en: The newcomer has to go.
         ko: 방금 온 파드가 나가요.
         when: { moment: gone }

@@ -101,6 +101,9 @@ lesson:
         ko: "그런데 노드는 {busy}%만 쓰이고 있어요."
         when: { moment: refused }
     noteRef: S2
+    notes:
+      en: "If they are stuck, ask: how can a restaurant with empty tables have no table for you?"
+      ko: 막히면 이렇게 물어보세요. 빈 테이블이 많은 식당에 왜 내 자리는 없을 수 있을까요?
     ask:
       kind: choice
       at: node/node-1
@@ -123,7 +126,7 @@ lesson:
       all: { path: objects.nodes.node-1.status.allocatable.cpu, at: { moment: refused } }
     clauses:
       - en: "Its pods use {used} CPU."
-        ko: "파드들은 CPU를 {used}만 써요."
+        ko: "파드들은 CPU를 {used}밖에 안 써요."
       - en: "But {promised} of {all} are promised to them."
         ko: "하지만 {all} 중 {promised:이/가} 약속돼 있어요."
     noteRef: S2
@@ -176,7 +179,7 @@ lesson:
     facts: { seat: { path: machines.node-1.pods.mail.cpu.requested, at: { moment: delete } } }
     clauses:
       - en: "`mail` ends, which had reserved {seat} CPU."
-        ko: "{seat} CPU를 예약했던 `mail`이 끝나요."
+        ko: "CPU를 {seat}만큼 예약했던 `mail`이 끝나요."
         when: { moment: ended }
       - en: "The refused pod starts."
         ko: "거절당한 파드가 떠요."
@@ -192,7 +195,7 @@ closing:
     ko: "배치는 request가 정해요. limit을 넘는 컨테이너는 느려지거나(CPU) 종료돼요(메모리)."
   challenge:
     en: "Give every pod the request it really uses. How much becomes free?"
-    ko: "파드마다 실제로 쓰는 만큼만 요청하게 해 보세요. 자리가 얼마나 날까요?"
+    ko: "파드마다 request를 실제 사용량에 맞춰 보세요. 자리가 얼마나 날까요?"
   because:
     en: "Free means not requested. Smaller requests make room, though nobody uses less."
     ko: "빈자리란 request되지 않은 자리예요. 덜 쓰지 않아도 request를 줄이면 자리가 나요."

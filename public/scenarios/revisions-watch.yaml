@@ -164,9 +164,12 @@ lesson:
     fly: [{ type: Request, from: writer }]
     clauses:
       - { en: The member it listens to dies., ko: 연결된 멤버가 죽어요., when: { moment: kill } }
-      - en: "Meanwhile comes number {missed}."
-        ko: "그사이 {missed}번 변경이 생겨요."
+      - en: "Meanwhile revision {missed} is written."
+        ko: "그사이 리비전 {missed:이/가} 생겨요."
         when: { moment: white }
+    notes:
+      en: "If they are stuck, ask: what does the client still know, and who else has the changes?"
+      ko: 막히면 이렇게 물어보세요. 클라이언트가 아직 아는 것은 무엇이고, 변경은 또 누가 갖고 있을까요?
     ask:
       kind: choice
       at: client/client
@@ -259,7 +262,7 @@ lesson:
     clauses:
       - en: In Kubernetes this client is the API server.
         ko: 쿠버네티스에서는 API 서버가 이 클라이언트예요.
-      - en: Every controller listens to it in the same way.
+      - en: Every controller watches it in the same way.
         ko: 모든 컨트롤러도 API 서버를 같은 방법으로 지켜봐요.
         when: { moment: seventh }
     noteRef: E6

@@ -115,6 +115,9 @@ lesson:
         ko: 두 번째 버전을 요청해요.
         when: { moment: accepted }
     noteRef: C3
+    notes:
+      en: "If they are stuck, ask: what does it cost to stop an old pod first, and what to start all new ones first?"
+      ko: 막히면 이렇게 물어보세요. 옛 파드부터 멈추면 무엇을 잃고, 새 파드부터 다 띄우면 무엇이 들까요?
     ask:
       kind: choice
       at: pods
@@ -131,7 +134,7 @@ lesson:
             }
         - text: { en: Five, ko: 다섯 }
           if: { fact: peak, equals: 5 }
-          because: { en: In this run there were others., ko: 이번 실행에서는 그렇지 않았어요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: Eight, ko: 여덟 }
           because: { en: That would need twice the room., ko: 그러면 자리가 두 배로 필요해요. }
   - stop: { moment: full }
@@ -170,7 +173,7 @@ lesson:
         ko: "세 번째 버전을 요청해요."
         when: { moment: refused }
       - en: "Its pods will never be ready."
-        ko: "이 버전은 끝내 준비되지 않아요."
+        ko: "이 버전의 파드는 끝내 준비되지 않아요."
         when: { moment: refused }
     noteRef: C3
     ask:
@@ -194,7 +197,7 @@ lesson:
             ko: 셋만 준비되어 있으면 되니까 옛 파드 하나는 바로 나갔어요.
         - text: { en: Three, ko: 셋 }
           if: { fact: left, equals: 3 }
-          because: { en: In this run there were others., ko: 이번 실행에서는 그렇지 않았어요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: minute }
     answers: true
     show: [pods, most, least, sets, spare]
@@ -230,7 +233,7 @@ closing:
     ko: 롤링 업데이트는 파드를 조금씩 바꿔요. 새 버전이 고장이면 서비스가 아니라 업데이트가 멈춰요.
   note: ""
   card:
-    en: "You say which version you want. The steps are the controller's."
+    en: "You say which version you want. The steps are the controller’s."
     ko: 원하는 버전만 말하면 돼요. 순서는 컨트롤러가 정해요.
   challenge:
     en: "Take it back: apply the second version once more. How many pods start?"

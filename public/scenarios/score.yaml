@@ -114,6 +114,9 @@ lesson:
         ko: 이미지가 이미 있는 node-2는 {two}점, node-1은 {one}점이에요.
         when: { moment: scored, plus: 10us }
     noteRef: S2
+    notes:
+      en: "If they are stuck, ask: what does each node have when its two scores are added?"
+      ko: 막히면 이렇게 물어보세요. 노드마다 두 점수를 더하면 얼마일까요?
     ask:
       kind: choice
       at: rope
@@ -202,7 +205,7 @@ closing:
     en: At which weight does it tip?
     ko: 가중치가 얼마일 때 뒤집힐까요?
   because:
-    en: "Weights stand in the scheduler's configuration. Between equal sums it draws lots."
+    en: "Weights stand in the scheduler’s configuration. Between equal sums it draws lots."
     ko: "가중치는 스케줄러 설정에 적혀 있어요. 합이 같으면 제비를 뽑아요."
   deeds:
     - label: { en: Room × 1, ko: 자리 × 1 }

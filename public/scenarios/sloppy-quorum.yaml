@@ -2,13 +2,13 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: sloppy-quorum
-  title: { en: Somebody stands in, ko: 대신 받아 주는 노드 }
+  title: { en: Somebody stands in, ko: 대신 받아 주는 머신 }
   summary:
     en: When owners of a key are out of reach, others take its writes. Whether these survive is another choice.
-    ko: 키의 주인에게 닿지 못하면 다른 노드가 쓰기를 대신 받아요. 그 값이 살아남는지는 또 다른 선택이에요.
+    ko: 키의 주인에게 닿지 못하면 다른 머신이 쓰기를 대신 받아요. 그 값이 살아남는지는 또 다른 선택이에요.
   question:
     en: What if others take the write instead?
-    ko: 다른 멤버가 쓰기를 대신 받으면 어떨까요?
+    ko: 다른 머신이 쓰기를 대신 받으면 어떨까요?
   topic: etcd
   level: 3
   minutes: 4
@@ -91,6 +91,9 @@ lesson:
         ko: 끊기고 나니 쓰는 쪽에는 주인이 하나예요.
         when: { moment: cut }
     noteRef: E2
+    notes:
+      en: "If they are stuck, ask: how many owners can the writer reach, and how many machines?"
+      ko: 막히면 이렇게 물어보세요. 쓰는 쪽이 닿는 주인은 몇이고, 머신은 몇일까요?
     ask:
       kind: choice
       question:
@@ -109,8 +112,8 @@ lesson:
         - text: { en: The one with stand-ins, ko: 대신 받는 쪽만 }
           if: { fact: b, above: 0 }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: Neither, ko: 둘 다 아니에요 }
           because:
             en: With stand-ins any two machines will do.
@@ -129,8 +132,8 @@ lesson:
       - en: Above, one owner is too few.
         ko: 위에서는 주인 하나로 모자라요.
         when: { moment: asked }
-      - en: "Below, n4 stands in: a sloppy quorum."
-        ko: 아래에서는 n4가 대신 받아요. 느슨한 쿼럼이에요.
+      - en: "Below, n4 stands in, as n3 does on the left: a sloppy quorum."
+        ko: 아래에서는 n4가, 왼쪽은 n3이 대신 받아요. 느슨한 쿼럼이에요.
         when: { moment: taken }
     noteRef: E2
   - stop: { moment: old, plus: 2ms }
@@ -183,8 +186,8 @@ lesson:
         - text: { en: Only above, ko: 위에서만 }
           if: { all: [{ fact: a, below: 1 }, { fact: b, above: 0 }] }
           because:
-            en: In this run it came out differently.
-            ko: 이번 실행에서는 다르게 되었어요.
+            en: Not in this run.
+            ko: 이번 실행에서는 아니에요.
         - text: { en: In both, ko: 둘 다에서 }
           if: { fact: a, above: 0 }
           because:
@@ -208,7 +211,7 @@ lesson:
 closing:
   takeaway:
     en: Stand-ins keep a store answering. But readers may miss what was written.
-    ko: 대신 받아 주는 노드 덕분에 계속 답할 수 있어요. 하지만 읽기가 쓴 값을 놓칠 수 있어요.
+    ko: 대신 받아 주는 머신 덕분에 계속 답할 수 있어요. 하지만 읽기가 쓴 값을 놓칠 수 있어요.
   note: E3
   card:
     en: "A product is no letter pair: here one setting turns CP into AP."

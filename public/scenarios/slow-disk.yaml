@@ -109,7 +109,7 @@ lesson:
     show: [members, leader, disks, timers]
     fly: [{ type: Heartbeat }]
     clauses:
-      - en: The followers' arcs show how long they will still wait for e1.
+      - en: The followers’ arcs show how long they will still wait for e1.
         ko: 팔로워 둘레의 호는 e1을 더 기다려 줄 시간이에요.
       - en: Each heartbeat fills them again.
         ko: 하트비트가 올 때마다 다시 차요.
@@ -128,7 +128,7 @@ lesson:
       - en: Now e1 saves for {disk}, and is silent meanwhile.
         ko: 이제 e1은 {disk} 동안 저장하느라 조용해요.
       - en: Followers wait a second or two, so only the “ok” is late.
-        ko: 팔로워는 일이 초 기다려 줘서 “ok”만 늦어요.
+        ko: 팔로워가 더 오래 기다려 줘서 “ok”만 늦어요.
         when: { moment: second-told }
   - stop: { moment: third-begun, plus: 20ms }
     from: { moment: third }
@@ -140,6 +140,9 @@ lesson:
       - en: e1 passes x=3 on, and begins to save it.
         ko: e1은 x=3을 전달하고 저장을 시작해요.
         when: { moment: third-begun }
+    notes:
+      en: "If they are stuck, ask: which is longer, e1’s silence or the followers’ wait?"
+      ko: 막히면 이렇게 물어보세요. e1의 침묵과 팔로워의 기다림 중 어느 쪽이 더 길까요?
     ask:
       kind: choice
       at: members
@@ -153,7 +156,7 @@ lesson:
             ko: 다른 멤버들은 느린 것과 죽은 것을 구별하지 못해요.
         - text: { en: "No, the others replace it", ko: "아니요, 다른 멤버가 뽑혀요" }
           if: { path: etcd.members.e1.status, equals: running }
-          because: { en: In this run they did not., ko: 이번 실행에서는 아니었어요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "No, it shuts down", ko: "아니요, 스스로 종료해요" }
           because:
             en: e1 runs on. It only waits for its disk.
@@ -166,7 +169,7 @@ lesson:
     clauses:
       - en: While its disk writes, e1 sends no heartbeats.
         ko: 디스크가 쓰는 동안 e1은 하트비트를 못 보내요.
-      - en: "{id}'s wait ends after {silence}."
+      - en: "{id}’s wait ends after {silence}."
         ko: "{silence} 만에 {id}의 기다림이 끝나요."
         when: { moment: asked, plus: -1ms }
     noteRef: E5
@@ -203,13 +206,13 @@ lesson:
       reveal: { moment: fourth-told }
       facts: { took: { between: [fourth, fourth-told] } }
       options:
-        - text: { en: As long as e1's disk, ko: e1의 디스크를 기다려요 }
+        - text: { en: As long as e1’s disk takes, ko: e1의 디스크를 기다려요 }
           if: { fact: took, above: 100 }
           because:
             en: A write needs a majority, not everybody.
             ko: 쓰기에는 모두가 아니라 과반수만 있으면 돼요.
-        - text: { en: As short as at first, ko: 처음처럼 빨라요 }
-          because: { en: In this run it was not., ko: 이번 실행에서는 아니었어요. }
+        - text: { en: No longer than at first, ko: 처음처럼 빨라요 }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: fourth-told }
     from: { moment: fourth }
     answers: true
@@ -237,7 +240,7 @@ closing:
     en: Give e1 a fast disk again. Does it get its lead back?
     ko: e1에 다시 빠른 디스크를 주세요. 리더 자리를 되찾을까요?
   because:
-    en: No. As long as the new leader's heartbeats come, nobody's wait ends, and there is no election.
+    en: No. As long as the new leader’s heartbeats come, nobody’s wait ends, and there is no election.
     ko: 아니요. 새 리더의 하트비트가 오는 한 누구의 기다림도 끝나지 않아서 선거가 없어요.
   deeds:
     - label: { en: Make e1’s disk fast, ko: e1 디스크 빠르게 }

@@ -78,6 +78,9 @@ lesson:
         when: { moment: vote }
       - { en: Two votes each., ko: 두 표씩이에요., when: { moment: tie } }
     noteRef: E5
+    notes:
+      en: "If they are stuck, ask: how many votes does it take, and who has one left to give?"
+      ko: 막히면 이렇게 물어보세요. 몇 표가 필요하고, 아직 표가 남은 멤버는 누구일까요?
     ask:
       kind: choice
       at: votes
@@ -96,7 +99,7 @@ lesson:
             ko: 동점을 가르는 규칙은 없고, 준 표는 무를 수 없어요.
         - text: { en: Nobody, ko: 아무도 못 돼요 }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: nobody }
     answers: true
     fly: [{ type: VoteResp, label: "no" }]
@@ -117,7 +120,7 @@ lesson:
           en: "All wait again, each for a time drawn by lot.",
           ko: 저마다 새로 추첨한 시간만큼 다시 기다려요.,
         }
-      - en: "{id}'s wait ends first."
+      - en: "{id}’s wait ends first."
         ko: "{id}의 기다림이 먼저 끝나요."
         when: { moment: retry }
     noteRef: E5

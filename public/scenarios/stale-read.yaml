@@ -112,6 +112,9 @@ lesson:
         ko: e2에서 x를 로컬 읽기와 엄격한 읽기로 읽어요.
         when: { moment: read }
     noteRef: E2
+    notes:
+      en: "If they are stuck, ask: whom must e2 ask for each kind of read, and whom can it reach?"
+      ko: 막히면 이렇게 물어보세요. 읽기마다 e2는 누구에게 물어야 하고, 누구에게 닿을 수 있을까요?
     ask:
       kind: choice
       at: clients
@@ -124,7 +127,7 @@ lesson:
               - { path: clients.local.last.text, equals: "1" }
               - { path: clients.strict.ok, equals: 0 }
           because:
-            { en: In this run it came out differently., ko: 이번 실행에서는 다르게 되었어요. }
+            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Local x=1, strict x=2", ko: "로컬은 x=1, 엄격은 x=2" }
           if: { path: clients.strict.last.text, equals: "2" }
           because:

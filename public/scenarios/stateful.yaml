@@ -102,6 +102,9 @@ lesson:
         ko: "`db-1`을 지워요."
         when: { moment: gone }
     noteRef: C3
+    notes:
+      en: "If they are stuck, ask: how would a new pod find the data of the old one?"
+      ko: 막히면 이렇게 물어보세요. 새 파드는 옛 파드의 데이터를 어떻게 찾을까요?
     ask:
       kind: choice
       at: pods
@@ -161,7 +164,7 @@ lesson:
     show: [pods, claims, volumes, nodes, holds]
     clauses:
       - en: The claim is only marked for deletion.
-        ko: 클레임에는 삭제 표시만 됐어요.
+        ko: 클레임에는 삭제 표시만 붙어요.
         when: 71s
       - en: A finalizer holds it as long as the pod uses it.
         ko: 파드가 쓰는 동안 파이널라이저가 붙잡아요.

@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: taints
-  title: { en: A taint's three effects, ko: 세 가지 taint }
+  title: { en: A taint’s three effects, ko: 테인트의 세 가지 효과 }
   summary:
     en: NoSchedule stops newcomers, PreferNoSchedule only discourages them. NoExecute also evicts.
     ko: NoSchedule은 새 파드를 막고 PreferNoSchedule은 말리기만 해요. NoExecute는 내보내기까지 해요.
@@ -98,6 +98,9 @@ lesson:
         ko: "테인트로 알려요: `NoSchedule`."
         when: { moment: closed }
     noteRef: S6
+    notes:
+      en: "If they are stuck, ask: what does the name NoSchedule forbid, word for word?"
+      ko: 막히면 이렇게 물어보세요. NoSchedule이라는 이름은 글자 그대로 무엇을 막을까요?
     ask:
       kind: choice
       at: pods
@@ -205,8 +208,8 @@ closing:
     en: Take the taint off when half the time is over. Does `b` still go?
     ko: 시간이 절반 지났을 때 테인트를 떼 보세요. `b`는 그래도 떠날까요?
   because:
-    en: "When a NoExecute taint goes, its countdowns are called off. Who was evicted stays gone."
-    ko: "NoExecute 테인트가 없어지면 카운트다운도 취소돼요. 이미 나간 파드는 돌아오지 않아요."
+    en: "When a NoExecute taint goes, its countdowns are called off. An evicted pod stays gone."
+    ko: "NoExecute 테인트가 없어지면 카운트다운도 취소돼요. 이미 축출된 파드는 돌아오지 않아요."
   deeds:
     - label: { en: Go back and take it off, ko: 되돌아가서 떼기 }
       at: 58s

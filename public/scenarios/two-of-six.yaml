@@ -102,6 +102,9 @@ lesson:
       - en: "node-3 is reserved for others, by a taint."
         ko: "node-3은 테인트로 다른 용도에 예약돼 있어요."
     noteRef: S6
+    notes:
+      en: "If they are stuck, ask: which node has the fewest pods, and can that ever change?"
+      ko: 막히면 이렇게 물어보세요. 파드가 가장 적은 노드는 어디이고, 그 수가 늘 수 있을까요?
     ask:
       kind: choice
       at: spread

@@ -104,6 +104,9 @@ lesson:
         ko: 그리고 통째로 보내요.
         when: { moment: ann-sends }
     noteRef: E6
+    notes:
+      en: "If they are stuck, ask: what in Ann’s copy tells the API server how old it is?"
+      ko: 막히면 이렇게 물어보세요. Ann의 사본이 낡았다는 것을 API 서버는 무엇을 보고 알까요?
     ask:
       kind: choice
       at: stored

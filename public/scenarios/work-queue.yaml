@@ -89,7 +89,7 @@ lesson:
     clauses:
       - en: The worker takes the name.
         ko: 워커가 이름을 꺼내요.
-      - en: "It looks at pods wanted and pods there: it reconciles."
+      - en: "It compares pods wanted with pods there: it reconciles."
         ko: 원하는 파드 수와 있는 수를 보고 맞춰요. 이것이 조정이에요.
         when: 17150ms
     noteRef: C6
@@ -100,6 +100,9 @@ lesson:
         ko: "일하는 동안 `web`이 다섯 번 더 바뀌어요."
         when: 17800ms
     noteRef: C6
+    notes:
+      en: "If they are stuck, ask: what stands in the queue, the change or only the name?"
+      ko: 막히면 이렇게 물어보세요. 큐에 들어가는 것은 변화일까요, 이름뿐일까요?
     ask:
       kind: choice
       at: queue
@@ -110,7 +113,7 @@ lesson:
           if: { at: reveal, path: *waiting, equals: 5 }
           because:
             { en: "The queue keeps each name once.", ko: "큐에는 이름만, 그것도 한 번씩만 있어요." }
-        - text: { en: "None: it is on it", ko: "이미 보고 있으니 더 안 봐요" }
+        - text: { en: "None, it is looking already", ko: "이미 보고 있으니 더 안 봐요" }
           if: { at: reveal, path: *waiting, equals: 0 }
           because: { en: Then the changes would be missed., ko: 그러면 그 변화들을 놓치게 돼요. }
         - text: { en: One for all five, ko: 다 합쳐서 한 번 }

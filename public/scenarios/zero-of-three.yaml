@@ -103,6 +103,9 @@ lesson:
         ko: 소유자인 디플로이먼트 아래로 레플리카셋, 파드, 노드가 이어져요.
         when: { moment: waited, plus: 10ms }
     noteRef: C3
+    notes:
+      en: "If they are stuck, ask: whose job is it to create the pods?"
+      ko: 막히면 이렇게 물어보세요. 파드를 만드는 것은 누구의 일일까요?
     ask:
       kind: choice
       at: chain

@@ -95,13 +95,16 @@ lesson:
         ko: "다섯 번째가 와요."
         when: { moment: fifth }
     noteRef: S8
+    notes:
+      en: "If they are stuck, ask: with the fifth pod in this zone, how far is it ahead of the emptiest?"
+      ko: 막히면 이렇게 물어보세요. 다섯 번째 파드를 이 존에 두면 가장 빈 존보다 몇 개 앞설까요?
     ask:
       kind: entity
       among: zone
       question: { en: "Which zone is closed to it?", ko: "갈 수 없는 존은 어디일까요?" }
       answer: { path: fullestZone, at: { moment: fifth } }
       because:
-        en: "Two, two and one would still be fair."
+        en: "Two, two and one would still be allowed."
         ko: "둘, 둘, 하나는 아직 괜찮아요."
   - stop: { moment: placed }
     answers: true
@@ -140,7 +143,7 @@ lesson:
       at: zone/d
       question: { en: "Do pods move there?", ko: "파드가 그리로 옮겨 갈까요?" }
       options:
-        - text: { en: "Yes, to be fair again", ko: "네, 다시 고르게요" }
+        - text: { en: "Yes, to even them out", ko: "네, 균형을 맞추려고요" }
           if: { at: { moment: six }, path: events.reasons.Scheduled.count, atLeast: 6 }
           because:
             en: "The rule is read only when a pod is placed."

@@ -355,7 +355,7 @@ export const TERMS: readonly Term[] = [
     name: { en: 'cloud-controller-manager', ko: 'cloud-controller-manager' },
     does: {
       en: 'keeps nodes, routes and load balancers in step with the cloud.',
-      ko: '노드, 경로, 로드밸런서를 클라우드와 맞춰요.',
+      ko: '노드, 라우트, 로드밸런서를 클라우드와 맞춰요.',
     },
     lesson: 'cloud',
   },

@@ -26,16 +26,14 @@ describe('the path', () => {
   });
 
   it('goes from lesson to lesson, past those beside it, and ends', () => {
-    const behind = (id: string) => nextLesson(id, SHIPPED.map(entryOf));
-    expect(behind('revisions-watch')).toBe('two-writers');
-    expect(behind('two-writers')).toBe('first-election');
-    expect(behind('first-election')).toBe('log-replication');
-    expect(behind('split-vote')).toBe('log-replication');
-    // Only behind the last one with scenes does it lead into Explore.
-    expect(behind('pacelc-else')).toBe('far-follower');
-    expect(behind('lost-acks')).toBe('bad-tuesday');
-    expect(behind(all.findLast(({ isBeside }) => !isBeside)?.id ?? '')).toBeNull();
-    expect(behind('no-such-lesson')).toBeNull();
+    expect(nextLesson('revisions-watch')).toBe('two-writers');
+    expect(nextLesson('two-writers')).toBe('first-election');
+    expect(nextLesson('first-election')).toBe('log-replication');
+    expect(nextLesson('split-vote')).toBe('log-replication');
+    expect(nextLesson('pacelc-else')).toBe('far-follower');
+    expect(nextLesson('lost-acks')).toBe('bad-tuesday');
+    expect(nextLesson(all.findLast(({ isBeside }) => !isBeside)?.id ?? '')).toBeNull();
+    expect(nextLesson('no-such-lesson')).toBeNull();
   });
 
   it('goes on where somebody stopped, else behind it, else with what was passed over', () => {

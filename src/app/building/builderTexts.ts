@@ -188,7 +188,7 @@ const ko: typeof en = {
   cpu: 'CPU',
   memory: '메모리',
   zone: '존',
-  labels: '레이블',
+  labels: '라벨',
   taints: '테인트',
   addNode: '노드 추가',
   removeNode: (name) => `${name} 삭제`,

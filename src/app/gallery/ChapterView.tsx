@@ -56,9 +56,7 @@ function Line({ lesson, isNext, done }: LineProps) {
   const facts = [
     say('lesson.minutes', { count: minutes }),
     ...(isBeside ? [say('lesson.beside')] : []),
-    ...(lesson.hasScenes ? [] : [say('lesson.inExplore')]),
-    // The line has no room for both.
-    ...(question === null || !lesson.hasScenes ? [] : [question[lang]]),
+    ...(question === null ? [] : [question[lang]]),
   ];
   return (
     <li data-scenario={id} className={isDone ? 'done' : isNext ? 'next' : ''}>

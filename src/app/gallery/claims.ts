@@ -105,7 +105,7 @@ const apiserver: readonly Claim[] = [
   },
   {
     code: 'A3',
-    topic: { en: 'Its options', ko: 'apiserver의 옵션' },
+    topic: { en: 'Its options', ko: 'API 서버의 옵션' },
     claim: {
       en: 'Its options cover admission, addresses, privileged containers, the number of apiservers, CORS, certificates and a token file.',
       ko: '옵션으로 승인 제어, 접근 주소, privileged 허용, apiserver 개수, CORS 허용 목록, TLS 인증서 경로, 토큰 인증 파일 등을 다룬다.',

@@ -137,21 +137,9 @@ export function placeOnPath(id: string): number {
 /** Where everybody begins. */
 export const FIRST_LESSON = all[0]?.id ?? '';
 
-/**
- * The next lesson on the path that has scenes, since Explore is too much for who did not ask for it; behind the last of
- * them, the next of any kind. null = this was the last, or it stands nowhere on it.
- */
-export function nextLesson(
-  id: string,
-  catalogue: readonly { readonly id: string; readonly hasScenes: boolean }[],
-): string | null {
-  const place = all.findIndex((lesson) => lesson.id === id);
-  const rest = place < 0 ? [] : all.slice(place + 1).filter(({ isBeside }) => !isBeside);
-  // The last lesson sums up the others, so nobody is led to it past them.
-  const watched = rest
-    .slice(0, -1)
-    .find((lesson) => catalogue.some((one) => one.id === lesson.id && one.hasScenes));
-  return (watched ?? rest[0])?.id ?? null;
+/** The next lesson on the path, past those beside it. null = this was the last, or it stands nowhere on it. */
+export function nextLesson(id: string): string | null {
+  return all.slice(placeOnPath(id) + 1).find(({ isBeside }) => !isBeside)?.id ?? null;
 }
 
 /** Where somebody goes on: what was left unfinished, else what comes next, else what was passed over; null = all is done. */

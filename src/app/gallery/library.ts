@@ -59,8 +59,6 @@ export interface CatalogueEntry extends Pick<Scenario, 'id' | 'title' | 'summary
   readonly command?: string;
   /** Codes of the study note's claims that its lesson shows, each with the first such step, counted from 1. */
   readonly notes: Readonly<Record<string, number>>;
-  /** Without them it opens in Explore. */
-  readonly hasScenes: boolean;
   /** A cluster to play with: it has no lesson and is on no path. */
   readonly isExample?: boolean;
 }

@@ -23,7 +23,7 @@ export function entryOf(scenario: Scenario): CatalogueEntry {
   );
   const questions = lesson.flatMap(({ ask }) => (ask === null ? [] : [inShort(ask.question)]));
   const question = scenario.question ?? questions.find((each) => each !== null) ?? null;
-  return { id, title, summary, minutes, question, notes, hasScenes: scenario.figure !== null };
+  return { id, title, summary, minutes, question, notes };
 }
 
 /** A line has room for so much. */

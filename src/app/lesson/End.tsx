@@ -85,7 +85,7 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
       </section>
       {next !== null && (
         <section className="next-lesson">
-          <h2>{next.hasScenes ? words.nextLesson : words.inExplore}</h2>
+          <h2>{words.nextLesson}</h2>
           <p>
             <a href={`#/s/${next.id}`}>{next.title[lang]}</a>
           </p>

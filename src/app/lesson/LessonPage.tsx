@@ -207,7 +207,7 @@ export function useNextLesson(): CatalogueEntry | null {
     let isWanted = true;
     library.list().then(
       (all) => {
-        const following = nextLesson(id ?? '', all);
+        const following = nextLesson(id ?? '');
         if (isWanted) setNext(all.find((one) => one.id === following) ?? null);
       },
       // Whoever has no network goes on from the list of lessons.

@@ -39,7 +39,6 @@ interface LessonTexts {
   /** The same where practice differs from the note. */
   readonly wrongNote: string;
   readonly inFact: string;
-  readonly inExplore: string;
   readonly quoted: (claim: string) => string;
   readonly tryIt: string;
   readonly exploreHere: string;
@@ -90,7 +89,6 @@ const en: LessonTexts = {
   adds: 'Good to know',
   wrongNote: 'A learner’s study note, with a mistake in it',
   inFact: 'In fact',
-  inExplore: 'Next lesson, opens in Explore',
   quoted: (claim) => `“${claim}”`,
   tryIt: 'Try it yourself',
   exploreHere: 'Explore from here',
@@ -141,7 +139,6 @@ const ko: LessonTexts = {
   adds: '알아 두기',
   wrongNote: '어느 학습자의 공부 노트, 틀린 곳이 있어요',
   inFact: '실제로는',
-  inExplore: '다음 레슨, 탐색 화면에서 열려요',
   quoted: (claim) => `“${claim}”`,
   tryIt: '직접 해 보기',
   exploreHere: '여기서 탐색하기',

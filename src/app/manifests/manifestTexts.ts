@@ -90,7 +90,7 @@ const ko: typeof en = {
   all: '전체',
   portable: '다시 적용할 수 있도록 클러스터가 채우거나 만든 것은 빼기',
   counted: (count, leftOut) =>
-    `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요. 노드의 레이블과 테인트처럼 거기에 직접 바꾼 것도 함께 빠지고, 파드의 nodeName도 빠져요`}`,
+    `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요. 노드의 라벨과 테인트처럼 거기에 직접 바꾼 것도 함께 빠지고, 파드의 nodeName도 빠져요`}`,
   shortened: '앞부분만 보여요. 복사하거나 내려받으면 전부 들어 있어요.',
   copy: { idle: '복사', copied: '복사했어요', failed: '복사하지 못했어요' },
   download: '내려받기',

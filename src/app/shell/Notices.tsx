@@ -247,7 +247,7 @@ export const clampTexts: Readonly<
     t: (asked, instead) => `링크는 t = ${asked}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
     step: (asked, instead) =>
       instead === ''
-        ? `링크는 ${asked}단계를 가리키는데, 이 시나리오에는 수업이 없어요.`
+        ? `링크는 ${asked}단계를 가리키는데, 이 시나리오에는 레슨이 없어요.`
         : `링크는 ${asked}단계를 가리키는데, 여기는 ${instead}단계예요.`,
     f: (asked) => `링크가 가리키는 ${asked}, 이 실행에는 없어요.`,
     b: (asked, instead) => `링크가 말하는 갈래 ${asked} 대신 갈래 ${instead}를 보여 드려요.`,

@@ -394,7 +394,7 @@ function lessonEntries(state: State): Entry[] {
         en: plainText(renderNarration(text.en, resolved.facts, 'en')),
         ko: plainText(renderNarration(text.ko, resolved.facts, 'ko')),
       },
-      words: `${printTime(resolved.at)} lesson 수업`,
+      words: `${printTime(resolved.at)} lesson 레슨`,
       run: ({ session }) => session.goToLessonStep(index),
     } satisfies Entry;
   });
@@ -491,14 +491,14 @@ function viewEntries({ view, run }: State): Entry[] {
       ? []
       : view.free
         ? [
-            entry('lesson', { en: 'Follow the lesson', ko: '수업 따라가기' }, 'lesson mode', {
+            entry('lesson', { en: 'Follow the lesson', ko: '레슨 따라가기' }, 'lesson mode', {
               free: false,
             }),
           ]
         : [
             entry(
               'free',
-              { en: 'Explore freely, without the lesson', ko: '수업 없이 자유롭게 보기' },
+              { en: 'Explore freely, without the lesson', ko: '레슨 없이 자유롭게 보기' },
               'free mode 자유',
               { free: true },
             ),

@@ -24,7 +24,7 @@ const writeLesson: Entry = {
   id: 'write-lesson',
   group: 'commands',
   title: NEW_LESSON.title,
-  words: 'new own lecture template guide editor 새 수업 강의 템플릿 안내 편집기',
+  words: 'new own lecture template guide editor 새 레슨 수업 강의 템플릿 안내 편집기',
   run: ({ follow }) => follow(NEW_LESSON.link),
 };
 

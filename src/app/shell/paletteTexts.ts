@@ -68,7 +68,7 @@ const ko: PaletteTexts = {
     typed: '입력한 대로',
     entities: '선택',
     deeds: '이 순간에 조작',
-    lesson: '수업',
+    lesson: '레슨',
     branches: '갈래',
     commands: '명령',
     view: '보기',

@@ -93,7 +93,7 @@ export const FLAGS = {
     usual: '',
     does: {
       en: 'Admission plugins besides those that are on anyway. Their order here means nothing.',
-      ko: '기본으로 켜진 것 외에 더 켤 어드미션 플러그인이에요. 적는 순서는 상관없어요.',
+      ko: '기본으로 켜진 것 외에 더 켤 승인 플러그인이에요. 적는 순서는 상관없어요.',
     },
   },
   'disable-admission-plugins': {
@@ -101,7 +101,7 @@ export const FLAGS = {
     usual: '',
     does: {
       en: 'Admission plugins that would be on, and shall not run.',
-      ko: '기본으로 켜져 있지만 끌 어드미션 플러그인이에요.',
+      ko: '기본으로 켜져 있지만 끌 승인 플러그인이에요.',
     },
   },
   'allow-privileged': {

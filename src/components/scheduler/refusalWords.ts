@@ -156,7 +156,7 @@ export const refusalTexts = {
     gated: (v: Values) => `게이트 ${v.gates}에 막힘`,
     named: (v: Values) => `노드 ${v.wanted} 필요`,
     tainted: (taint: string) => `테인트 ${taint}`,
-    noLabel: (key: string) => `${key} 레이블 없음`,
+    noLabel: (key: string) => `${key} 라벨 없음`,
     wants: (found: string, wanted: string) => `${found}, ${wanted} 필요`,
     unwanted: (found: string) => `${found}, 파드가 피하는 값`,
     or: ' 또는 ',

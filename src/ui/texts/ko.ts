@@ -5,11 +5,11 @@ export const ko: Texts = {
   'bar.gallery': '레슨',
   'page.black': '화면을 껐어요. 마침표(.)를 누르거나 클릭하면 이어져요.',
   'bar.mode': '보는 방식',
-  'bar.lesson': '수업',
+  'bar.lesson': '레슨',
   'bar.told': '해설',
   'bar.free': '자유',
   'narration.free':
-    '자유롭게 둘러보세요. 재생하고, 클러스터에 손대고, 네트워크를 끊어 보세요. 수업은 그대로 기다려요.',
+    '자유롭게 둘러보세요. 재생하고, 클러스터에 손대고, 네트워크를 끊어 보세요. 레슨은 그대로 기다려요.',
   'bar.seed': '시드',
   'bar.seedHint': '실행의 시드예요. 숫자를 바꾸면 같은 시나리오가 다르게 흘러가요.',
   'bar.console': '콘솔',

@@ -19,7 +19,7 @@ import { readWorld } from './world';
 
 /** The ring as a lesson's picture. */
 export default function RingFigure(props: FigureProps) {
-  const { instant, size, room, show, landed, lang, titles, asked, still, selection, onSelect } =
+  const { instant, size, room, show, ever, landed, lang, titles, asked, still, selection, onSelect } =
     props;
   const texts = allTexts[lang];
   const isLarge = props.variant === 'projector';
@@ -31,7 +31,7 @@ export default function RingFigure(props: FigureProps) {
   const now = instant.at;
   const marks = useMemo(() => {
     const input = { world, now, size, room, show, landed, asked, texts, still, selection, isLarge };
-    const ring = withCopies(layoutStage({ ...input, titles }), world.clients, show);
+    const ring = withCopies(layoutStage({ ...input, titles, ever }), world.clients, show);
     return show.has('leases') && leases?.kind === 'leases' ? withLease(ring, leases, input) : ring;
   }, [
     world,
@@ -39,6 +39,7 @@ export default function RingFigure(props: FigureProps) {
     size,
     room,
     show,
+    ever,
     landed,
     asked,
     texts,

@@ -38,6 +38,8 @@ export interface Surroundings {
   readonly isLarge: boolean;
   /** There is no room for more than a line at each client. */
   readonly isCrowded: boolean;
+  /** Two talk to one member: their lines need a long way to part. */
+  readonly isPair: boolean;
   /** What a question hangs on. */
   readonly asked: string;
   readonly texts: RaftTexts;
@@ -101,7 +103,7 @@ export function layoutBoxes(
         ? commandOf(newest, { ...size, ...place }, around)
         : around.isNarrow && around.asked === client.id && newest.outcome === 'waiting'
           ? []
-          : wordsOf(newest, now, { ...size, ...place }, around),
+          : wordsOf(newest, now, { ...size, ...place }, target, around),
     });
   }
   return boxes;
@@ -129,7 +131,8 @@ function placeFor(
   const level = isLow ? members.filter(({ y }) => y > middle + target.r) : members;
   const right = Math.max(...level.map(({ x, r }) => x + r));
   const wide = room.x + room.width - size.width / 2;
-  const gap = isNarrow ? (isLow ? -target.r : 20) : isLow ? (room.height < LOW ? 16 : 48) : 98;
+  const close = room.height < LOW ? 16 : 48;
+  const gap = isNarrow ? (isLow ? -target.r : 20) : isLow && !around.isPair ? close : 98;
   const wanted = { x: Math.min(right + gap + size.width / 2, wide), y: target.y };
   let best = { ...wanted, cost: costOf({ ...wanted, ...size }, wanted, target, taken, around) };
   if (best.cost === 0) return wanted;
@@ -207,6 +210,7 @@ function wordsOf(
   { label, outcome, text, sentAt, answeredAt }: ClientView['operations'][number],
   now: number,
   box: Box,
+  target: Point,
   around: Surroundings,
 ): Line[] {
   const { texts, room, isNarrow, isCrowded, isLarge } = around;
@@ -240,21 +244,28 @@ function wordsOf(
     }));
   }
   const lines = isLarge ? heard.flatMap(broken) : heard;
+  const under = { ...waited, x: box.x, y: bottom + 24, anchor: 'middle' as const };
+  // Its line to a member below would strike the time out.
+  const isCrossed =
+    target.y > under.y &&
+    (Math.abs(target.x - box.x) * (bottom + 12 - box.y)) / (target.y - box.y) <
+      (widthOf(waited.text) * (isLarge ? LARGE : 1)) / 2;
   // Low on the stage there is the cut right above it: large letters leave room for the answer only.
-  const above = isLow && !(isLarge && lines.length > 0) ? [...lines, waited] : lines;
+  const isAbove = isLow ? !(isLarge && lines.length > 0) : isCrossed;
+  const above = isAbove ? [...lines, waited] : lines;
   const stack = (all: readonly Said[]) =>
     all.map((line, i) => ({
       ...line,
       ...inside(box, widthOf(line.text) * (isLarge ? LARGE : 1), room, isNarrow),
       y: top - 12 - (all.length - 1 - i) * (isLarge ? 22 : 20),
     }));
-  // It says less rather than write over somebody.
+  // It says less rather than write over somebody, or over the stage's upper edge.
   const shorter =
     meaning === undefined ? [] : [above.filter(({ tone }) => tone === 'heard'), [brief]];
   const ways = [above, ...shorter].map(stack);
   return [
     ...(ways.find((way) => !way.some((line) => covers(line, around))) ?? ways.at(-1) ?? []),
-    ...(isLow ? [] : [{ ...waited, x: box.x, y: bottom + 24, anchor: 'middle' as const }]),
+    ...(isLow || isCrossed ? [] : [under]),
   ];
 }
 
@@ -288,6 +299,7 @@ function covers(line: Line, { members, counts, isLarge }: Surroundings): boolean
   const scale = (isLarge ? LARGE : 1) * (line.tone === 'heard' ? 1 : 0.85);
   const own = boxOf(line, widthOf(line.text) * scale, isLarge ? 20 : 14);
   return (
+    line.y < own.height ||
     members.some((one) => toBox(one, own) < one.r) ||
     counts.some(
       (one) => toBox(own, boxOf(one, nameWidth(one.text) + own.width, 20 + own.height)) === 0,

@@ -66,6 +66,7 @@ export interface StageInput
   /** On a projector values and answers are as large as names. */
   readonly isLarge?: boolean;
   readonly titles?: FigureProps['titles'];
+  readonly ever?: FigureProps['ever'];
 }
 
 /** Where the ring stands all through a lesson. */
@@ -112,6 +113,7 @@ export function layoutStage(input: StageInput): StagedRing {
         isLarge: input.isLarge === true,
         // Two that talk to one member stand above each other at any width.
         isCrowded: room.width < WIDE ? world.clients.length > 2 : isPair,
+        isPair,
         asked,
         texts,
         ...(seats !== null && { beside: seats[0] }),
@@ -168,7 +170,7 @@ export function layoutStage(input: StageInput): StagedRing {
 }
 
 /** Letters keep their size on a small screen; the ring does not. */
-function planOf({ size, room, world, show }: StageInput): Plan {
+function planOf({ size, room, world, show, ever }: StageInput): Plan {
   const hasClients = world.clients.length > 0;
   const n = world.members.length;
   // How far the outermost members stand from the centre, as shares of the radius.
@@ -189,7 +191,8 @@ function planOf({ size, room, world, show }: StageInput): Plan {
     };
   }
   // Beside the ring stand clients; votes begin there and may reach out of the room.
-  const beside = !hasClients ? 56 : room.width < WIDE ? 120 : 98 + 112;
+  const least = ever?.has('titled') ? 180 : 120;
+  const beside = !hasClients ? 56 : room.width < WIDE ? least : 98 + 112;
   const most = hasClients ? 208 : 240;
   // On a low stage who talks to the lower members finds its side of a cut only under them. Disks stand there, too.
   const under = show.has('disks') ? 56 : hasClients && n > 3 && room.height < LOW ? 36 : 0;

@@ -83,10 +83,11 @@ export interface StoryInput
 export function layoutStory(input: StoryInput): StoryMarks {
   const { lane, position, network, show, room, size, selection, texts, words, lang } = input;
   const places = show.has('places') ? placesOf(lane, network) : [];
-  // Room is kept for whoever is seen in any step.
+  // Room is kept for whoever is seen in any step, unless three places need all of a phone's width.
+  const seen = input.variant === 'article' && places.length > 2 ? show : (input.ever ?? show);
   const readers = atEnds(lane, input.readers).filter(
     (one) =>
-      (input.ever ?? show).has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
+      seen.has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
   );
   const measures = measuresOf(input, readers, places);
   const { form, top, isSmall } = measures;

@@ -134,7 +134,7 @@ export const DYNAMO: readonly Preset[] = [
     },
     caveat: {
       en: 'Not DynamoDB. R + W > N promises nothing here: with a sloppy quorum reads and writes may meet on different nodes.',
-      ko: 'DynamoDB와는 다른 시스템이에요. 느슨한 정족수에서는 읽기와 쓰기가 서로 다른 노드에 갈 수 있어서 R + W > N이어도 보장이 없어요.',
+      ko: 'DynamoDB와는 다른 시스템이에요. 느슨한 쿼럼에서는 읽기와 쓰기가 서로 다른 노드에 갈 수 있어서 R + W > N이어도 보장이 없어요.',
     },
     note: null,
     paper: 'PA/EL',
@@ -271,7 +271,7 @@ export const COUCHDB: readonly Preset[] = [
     protocol: { kind: 'multiMaster', syncEvery: 500 * MILLISECONDS, merge: 'revTree' },
     caveat: {
       en: 'All databases pick the same winner without asking each other; losers stay as conflicts until somebody resolves them. Inside one CouchDB cluster quorums are used instead.',
-      ko: '데이터베이스끼리 묻지 않아도 모두 같은 승자를 골라요. 진 값은 누가 정리할 때까지 충돌로 남아요. 한 CouchDB 클러스터 안에서는 대신 정족수를 써요.',
+      ko: '데이터베이스끼리 묻지 않아도 모두 같은 승자를 골라요. 진 값은 누가 정리할 때까지 충돌로 남아요. 한 CouchDB 클러스터 안에서는 대신 쿼럼을 써요.',
     },
     note: 'AP',
     paper: null,

@@ -78,7 +78,7 @@ export const ZOOKEEPER: readonly Preset[] = [
     },
     caveat: {
       en: 'Writes are linearizable. Reads are local: one client never goes back in time, but may lag behind others. Zab is modelled as Raft, and a real server without a quorum soon stops serving reads too.',
-      ko: '쓰기는 선형화 가능해요. 읽기는 접속한 서버가 답해서, 한 클라이언트의 시간이 거꾸로 가지는 않지만 남보다 뒤처질 수 있어요. Zab을 Raft로 본떴고, 실제 서버는 정족수를 잃으면 곧 읽기도 멈춰요.',
+      ko: '쓰기는 선형화 가능해요. 읽기는 접속한 서버가 답해서, 한 클라이언트의 시간이 거꾸로 가지는 않지만 남보다 뒤처질 수 있어요. Zab을 Raft로 본떴고, 실제 서버는 쿼럼을 잃으면 곧 읽기도 멈춰요.',
     },
     note: null,
     paper: null,

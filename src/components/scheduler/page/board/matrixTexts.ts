@@ -142,11 +142,11 @@ export const PLUGIN_WORDS: Readonly<
     initial: 'A',
     passes: {
       en: 'The node has the labels that the pod requires.',
-      ko: '파드가 요구하는 레이블이 노드에 있어요.',
+      ko: '파드가 요구하는 라벨이 노드에 있어요.',
     },
     skips: {
       en: 'The pod requires no label of a node.',
-      ko: '파드가 노드의 레이블을 요구하지 않아요.',
+      ko: '파드가 노드의 라벨을 요구하지 않아요.',
     },
   },
   NodePorts: {
@@ -173,7 +173,7 @@ export const PLUGIN_WORDS: Readonly<
   VolumeZone: {
     passes: {
       en: 'None of its volumes is labelled for another zone.',
-      ko: '다른 존의 레이블이 붙은 볼륨이 없어요.',
+      ko: '다른 존의 라벨이 붙은 볼륨이 없어요.',
     },
   },
   PodTopologySpread: {
