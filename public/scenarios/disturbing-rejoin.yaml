@@ -145,8 +145,7 @@ lesson:
             en: e3 lacks x=1, so nobody votes for it.
             ko: e3에는 x=1이 없어서 아무도 뽑지 않아요.
         - text: { en: Nobody, ko: 아무도 아니에요 }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: deposed }
     answers: true
     show: [members, ownTerms, values, clients]
@@ -197,8 +196,7 @@ lesson:
       options:
         - text: { en: "No", ko: 아니요 }
           if: { fact: changes, equals: 0 }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Yes, as before", ko: "네, 아까처럼요" }
           because:
             en: Asking raises no term. There is nothing higher to hear.

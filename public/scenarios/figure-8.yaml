@@ -190,8 +190,7 @@ lesson:
             en: That is enough only for entries of the leader’s own term.
             ko: 그것은 리더 자기 임기의 항목일 때만 충분해요.
         - text: { en: Not yet, ko: 아직 못 받아요 }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: cut, plus: 150ms }
     answers: true
     fly: [{ type: AppResp, from: e3, first: 1 }]
@@ -222,8 +221,7 @@ lesson:
             ko: e5는 자기보다 옛 임기로 끝나는 로그에 표를 주지 않아요.
         - text: { en: "e5, with its lonely y=1", ko: y=1을 혼자 가진 e5 }
           if: { path: etcd.members.e5.role, equals: leader }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: Nobody, ko: 아무도 못 얻어요 }
           because:
             en: Logs need not be equal. The candidate’s must be no older.

@@ -114,8 +114,7 @@ lesson:
             ko: etcd는 누가 살아 있는지 묻지 않아요. 시간만 재요.
         - text: { en: When the lease runs out, ko: 리스가 끝날 때 }
           if: { moment: gone }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Never, nobody deletes it", ko: 아무도 안 지우니 남아요 }
           because:
             en: A key on a lease is deleted by etcd itself.

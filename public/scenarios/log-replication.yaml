@@ -97,8 +97,7 @@ lesson:
             ko: 지금 e1이 죽으면 x=1도 함께 사라질 수 있어요.
         - text: { en: When two have it, ko: 둘이 가졌을 때 }
           if: { before: [told, far-copied] }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: When all three have it, ko: 셋 모두 가졌을 때 }
           because:
             en: Then one dead member would stop every write.

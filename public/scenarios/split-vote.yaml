@@ -98,8 +98,7 @@ lesson:
             en: No rule breaks a tie, and no vote is taken back.
             ko: 동점을 가르는 규칙은 없고, 준 표는 무를 수 없어요.
         - text: { en: Nobody, ko: 아무도 못 돼요 }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: nobody }
     answers: true
     fly: [{ type: VoteResp, label: "no" }]

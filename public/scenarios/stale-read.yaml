@@ -126,8 +126,7 @@ lesson:
             all:
               - { path: clients.local.last.text, equals: "1" }
               - { path: clients.strict.ok, equals: 0 }
-          because:
-            { en: Not in this run., ko: 이번 실행에서는 아니에요. }
+          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
         - text: { en: "Local x=1, strict x=2", ko: "로컬은 x=1, 엄격은 x=2" }
           if: { path: clients.strict.last.text, equals: "2" }
           because:

@@ -93,9 +93,7 @@ function Buttons() {
   );
   const isAsking = asked?.state === 'open' && !isGuessed;
   // Behind the end of the path comes the list of lessons.
-  const isFinal = useOrreryState(
-    ({ run }) => nextLesson(run?.input.scenario.id ?? '') === null,
-  );
+  const isFinal = useOrreryState(({ run }) => nextLesson(run?.input.scenario.id ?? '') === null);
   const beyond = isFinal ? words.lessons : words.nextLesson;
   const onward = isLast && !isBoxed ? beyond : isAsking ? words.showMe : words.next;
   return (

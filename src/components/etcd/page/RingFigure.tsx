@@ -19,8 +19,20 @@ import { readWorld } from './world';
 
 /** The ring as a lesson's picture. */
 export default function RingFigure(props: FigureProps) {
-  const { instant, size, room, show, ever, landed, lang, titles, asked, still, selection, onSelect } =
-    props;
+  const {
+    instant,
+    size,
+    room,
+    show,
+    ever,
+    landed,
+    lang,
+    titles,
+    asked,
+    still,
+    selection,
+    onSelect,
+  } = props;
   const texts = allTexts[lang];
   const isLarge = props.variant === 'projector';
   const world = useMemo(() => {

@@ -191,7 +191,8 @@ function planOf({ size, room, world, show, ever }: StageInput): Plan {
     };
   }
   // Beside the ring stand clients; votes begin there and may reach out of the room.
-  const least = ever?.has('titled') ? 180 : 120;
+  // Two who talk to one member need a longer way, which only a small ring can spare.
+  const least = n <= 3 && ever?.has('titled') ? 180 : 120;
   const beside = !hasClients ? 56 : room.width < WIDE ? least : 98 + 112;
   const most = hasClients ? 208 : 240;
   // On a low stage who talks to the lower members finds its side of a cut only under them. Disks stand there, too.

@@ -86,8 +86,7 @@ export function layoutStory(input: StoryInput): StoryMarks {
   // Room is kept for whoever is seen in any step, unless three places need all of a phone's width.
   const seen = input.variant === 'article' && places.length > 2 ? show : (input.ever ?? show);
   const readers = atEnds(lane, input.readers).filter(
-    (one) =>
-      seen.has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
+    (one) => seen.has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
   );
   const measures = measuresOf(input, readers, places);
   const { form, top, isSmall } = measures;
