@@ -68,6 +68,8 @@ export interface View {
   readonly role: 'own' | 'speaker' | 'mirror' | 'follower';
   /** Others look at what it shows, or are asked for just now: the `speaker` view, or a `class`. null = nobody. */
   readonly classroom: 'joined' | 'speaker' | 'class' | null;
+  /** Where the class finds this page, if not where this window does; '' = there. */
+  readonly pageForAll: string;
   /** A presenter turns the pages. */
   readonly isLed: boolean;
   /** While one presents: the theme to which one returns afterwards; else null. */
@@ -139,6 +141,7 @@ export const defaultView: View = {
   isBlack: false,
   role: 'own',
   classroom: null,
+  pageForAll: '',
   isLed: false,
   presenting: null,
   qrOpen: false,

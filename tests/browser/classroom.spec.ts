@@ -2,7 +2,15 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
-import { expect, expectAccessible, fingerprint, open, saveData, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  fingerprint,
+  open,
+  saveData,
+  snapshot,
+  test,
+} from './support/test';
 
 const place = (page: Pick<Page, 'locator'>) => page.locator('.control .place');
 const sentence = (page: Pick<Page, 'locator'>) => page.locator('.say p');
@@ -92,7 +100,9 @@ test('a speaker view and a phone follow the wall, whoever drives and whenever th
     await phone.getByRole('button', { name: 'Back to the class' }).click();
     await expect(phone.locator('html')).toHaveAttribute('data-time', '5000000');
     expect(await fingerprint(phone)).toBe(await fingerprint(wall));
-    await wall.keyboard.press('q');
+    await wall.keyboard.press('d');
+    await expect.poll(() => snapshot(phone)).toMatchObject({ branch: 'B', beside: 'A' });
+    await wall.keyboard.press('Shift+S');
     await wall.getByRole('button', { name: 'End the class' }).click();
     await expect(phone.getByText('The class is over.')).toBeVisible();
   });

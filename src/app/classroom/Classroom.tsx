@@ -88,10 +88,9 @@ function Attendance({ room }: { readonly room: Room }) {
     <button
       type="button"
       className="class-count quiet"
-      data-line={line}
       onClick={() => changeView(store, { classroom: 'class' })}
     >
-      {line === 'connected' ? count : words.lines[line]}
+      {line === 'connected' ? count : words.noLine}
     </button>
   );
 }

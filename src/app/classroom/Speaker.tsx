@@ -80,7 +80,11 @@ function Head({ room }: { readonly room: Room }) {
           className="link"
           onClick={() => changeView(store, { classroom: 'class' })}
         >
-          {wall.tally === null ? words.class : words.following(wall.tally.present)}
+          {wall.line === null
+            ? words.class
+            : wall.line === 'connected'
+              ? words.following(wall.tally?.present ?? 0)
+              : words.noLine}
         </button>
       )}
       <span className="step">{words.thisStep(minutesOf(now - stepBegan))}</span>

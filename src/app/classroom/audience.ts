@@ -31,6 +31,7 @@ interface Wall {
   readonly width: number;
   readonly height: number;
   readonly theme: Theme;
+  readonly line: FollowState | null;
   /** null = no class follows. */
   readonly tally: Tally | null;
 }
@@ -42,6 +43,9 @@ export interface Lead {
   /** Leads a room that has a name already. */
   readonly secret?: string | undefined;
 }
+
+/** Milliseconds within which a change is taken for the doing of whoever has touched the page. */
+const TOUCH = 2_000;
 
 const NOBODY: Tally = { present: 0, polls: {} };
 
@@ -132,7 +136,7 @@ export function createRoom(orrery: Orrery) {
   function tellWall(): void {
     const { line, tally } = state.getState();
     const size = { width: innerWidth, height: innerHeight, theme: store.getState().view.theme };
-    if (role === 'own') post({ type: 'wall', wall: { ...size, tally: line && tally } });
+    if (role === 'own') post({ type: 'wall', wall: { ...size, line, tally: line && tally } });
   }
 
   function onMessage({ data: message }: MessageEvent<Message>): void {
@@ -218,6 +222,7 @@ export function createRoom(orrery: Orrery) {
       kept('led', JSON.stringify({ ...given, secret: news.secret }));
       state.setState({ joinLink: pageWith({ follow: broker, room: news.room }, page) });
     });
+    changeView(store, { pageForAll: page ?? '' });
     order({ type: 'lead', broker: String(brokerUrl(broker)), secret });
     leading?.stop();
     leading = tellShown(
@@ -237,6 +242,12 @@ export function createRoom(orrery: Orrery) {
     });
     const room = asked.get('room') ?? '';
     order({ type: 'follow', broker: String(broker), room, voter: keptName('voter') });
+    let touchedAt = Number.NEGATIVE_INFINITY;
+    const onTouch = () => {
+      touchedAt = performance.now();
+    };
+    for (const type of ['keydown', 'pointerdown', 'click', 'hashchange'])
+      addEventListener(type, onTouch, true);
     store.subscribe(({ guesses, place, playback }, before) => {
       if (heard === null || state.getState().isAlone) return;
       const step = Number(heard.poll.split('/')[1]);
@@ -247,7 +258,7 @@ export function createRoom(orrery: Orrery) {
       const hasMoved =
         whereIs(place) !== whereIs(before.place) ||
         (playback.state === 'seeking' && before.playback.state !== 'seeking');
-      if (hasMoved && !mirror.isBusy()) setAlone(true);
+      if (hasMoved && !mirror.isBusy() && performance.now() - touchedAt < TOUCH) setAlone(true);
     });
   }
 
@@ -266,11 +277,6 @@ export function createRoom(orrery: Orrery) {
     if (!isAlone && heard !== null) void mirror.show(heard);
   }
 
-  // Whoever has a class and asks for a code wants it joined.
-  store.subscribe(({ view }) => {
-    const hasClass = role === 'own' ? thread !== null : state.getState().wall?.tally != null;
-    if (view.qrOpen && hasClass) changeView(store, { qrOpen: false, classroom: 'class' });
-  });
   state.subscribe((now, before) => now.round !== before.round && leading?.again());
 
   return {

@@ -48,6 +48,7 @@ const en = {
   end: 'End the class',
   following: (count: number) => `${count} ${count === 1 ? 'phone follows' : 'phones follow'}`,
   answered: (count: number, all: number) => `${count} of ${all} have answered`,
+  noLine: 'Phones: no connection',
   lines: {
     connecting: 'Connecting…',
     connected: 'Connected.',
@@ -118,6 +119,7 @@ const ko: typeof en = {
   end: '수업 끝내기',
   following: (count) => `${count}명이 함께 봐요`,
   answered: (count, all) => `${all}명 중 ${count}명이 답했어요`,
+  noLine: '휴대폰 연결 없음',
   lines: {
     connecting: '연결하고 있어요…',
     connected: '연결됐어요.',

@@ -1,4 +1,4 @@
-import type { View } from '../../store/view';
+import type { Theme, View } from '../../store/view';
 
 /** Parameters of the window rather than of a moment. They stand before the `#`, where every link leaves them alone. */
 const OWN = /[?&]((?:mode=(?:speaker|mirror)|(?:follow|room)=[^&]*))(?=&|$)/g;
@@ -18,7 +18,11 @@ export function roleOf({ location, history }: Window): Partial<View> {
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (asked.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (asked.has('class')) return { classroom: 'class' };
-  return (kept('windows') ?? kept('led')) === null ? {} : { classroom: 'joined' };
+  const presenting = kept('presenting') as Theme | null;
+  return {
+    ...((kept('windows') ?? kept('led')) !== null && { classroom: 'joined' }),
+    ...(presenting !== null && { presenting, theme: 'projector' }),
+  };
 }
 
 /** For this tab, across a reload; null forgets. Where nothing may be stored, a reload ends the class. */

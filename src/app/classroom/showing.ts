@@ -21,6 +21,7 @@ export interface Shown extends Showing {
 /** What is open on the wall, though no link says it. */
 const OPEN = [
   'isBlack',
+  'qrOpen',
   'maximized',
   'tableView',
   'inspectorOpen',

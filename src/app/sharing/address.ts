@@ -124,6 +124,8 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       select(store, opening.selection);
       if (opening.workload) store.setState({ workload: opening.workload });
       session.step(opening.moment);
+      if (opening.beside !== (store.getState().beside?.name ?? null))
+        await session.compareWith(opening.beside);
       await session.settled();
     } else await session.open(opening);
     if (live !== null) goOn(live);
@@ -250,7 +252,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       return provenLink();
     },
     async urlOf(link) {
-      return `${bar.location.href.replace(/[?#].*/s, '')}${await formatLink(link)}`;
+      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(link)}`;
     },
     async followAgain() {
       await follow();

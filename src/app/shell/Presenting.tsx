@@ -3,6 +3,7 @@ import { useCallback, useEffect } from 'react';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { kept } from '../classroom/role';
 import { type Finder, lessonCommandFor, useKeyboard } from './keymap';
 
 /** Milliseconds that the pointer rests before it and the buttons go. */
@@ -27,6 +28,7 @@ export default function Presenting() {
       if (document.fullscreenElement === null && view.presenting !== null && document.hasFocus())
         changeView(store, togglePresenting(view));
     }
+    kept('presenting', store.getState().view.presenting);
     document.addEventListener('fullscreenchange', onScreen);
     // A frame may not be allowed to, and an iPhone cannot: there it is presented in the window.
     document.documentElement
@@ -35,6 +37,7 @@ export default function Presenting() {
       .catch(() => undefined);
     return () => {
       document.removeEventListener('fullscreenchange', onScreen);
+      kept('presenting', null);
       keyboard?.unlock();
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
     };
