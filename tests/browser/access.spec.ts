@@ -261,22 +261,134 @@ test('2.1.1, 2.4.1, 2.5.7: skip links lead on, Escape closes a word, and keys do
   await expect(page.locator('[data-announcer]')).toContainText(/\d\ss: \S/);
 });
 
-/** Controls of a lesson that are lower or narrower than so many pixels; words in a sentence are exempt. */
-function smallerThan(page: Page, least: number): Promise<readonly string[]> {
-  return page.locator('.lesson-page :is(button, a, summary):not(.term):visible').evaluateAll(
+/** Words in a sentence, the steps' dashes and the timeline have other ways: see the document. */
+const EXEMPT = '.term, .cap-term *, .dots *, [data-panel="timeline"] *';
+
+/** Controls in these places that are lower or narrower than so many pixels. */
+function smallerThan(page: Page, least: number, places: string): Promise<readonly string[]> {
+  const controls = `:is(${places}) :is(button, a, summary, select, input):not(${EXEMPT}):visible`;
+  return page.locator(controls).evaluateAll(
     (all, pixels) =>
-      all.flatMap((one) => {
-        const { width, height } = one.getBoundingClientRect();
-        return Math.min(width, height) < pixels ? `${one.textContent} ${width}×${height}` : [];
-      }),
+      all.length === 0
+        ? ['nothing was measured']
+        : all.flatMap((one) => {
+            const { width, height } = one.getBoundingClientRect();
+            return Math.min(width, height) < pixels - 0.5
+              ? `${one.textContent} ${width}×${height}`
+              : [];
+          }),
     least,
   );
 }
 
-test('2.5.8: the controls of a lesson have 32 px', async ({ page }) => {
-  await openStill(page, `${LESSON}&lang=en`);
-  await expect(page.locator('[data-option]').first()).toBeVisible();
-  expect(await smallerThan(page, 31.5)).toEqual([]);
+for (const [least, options, ofLesson] of [
+  [32, {}, '.lesson-page'],
+  [44, { hasTouch: true, viewport: { width: 390, height: 844 } }, '.lesson-bar, .steps, .options'],
+] as const)
+  test.describe(() => {
+    test.use(options);
+    test(`2.5.8: the controls of a lesson and of Explore have ${least} px`, async ({ page }) => {
+      await openStill(page, `${LESSON}&lang=en`);
+      await expect(page.locator('[data-option]').first()).toBeVisible();
+      expect(await smallerThan(page, least, ofLesson)).toEqual([]);
+      for (const hash of EXPLORED) {
+        await open(page, `${hash}&lang=en`);
+        expect(await smallerThan(page, least, '.stage-page')).toEqual([]);
+      }
+    });
+  });
+
+test('1.1.1, 2.3.3: a still outlines what has changed, and T makes a table of it that names the cut', async ({
+  page,
+}) => {
+  await openStill(page, '#/s/minority-leader?step=3&lang=en');
+  await expect(page.locator('[data-spoken]')).toContainText('In the picture: ');
+  const changed = page.locator('.picture [data-changed]');
+  await expect(changed).toHaveCount(0);
+  await press(page, 'ArrowRight');
+  await expect(changed.first()).toHaveCSS('outline-width', '2px');
+  const marks = page.locator('.picture svg [role="button"]');
+  const count = await marks.count();
+  expect(await changed.count()).toBeLessThan(count);
+  await press(page, 't');
+  const table = page.getByRole('table', { name: /The network is cut: e1 e2 \| e3 e4 e5/ });
+  await expect(table.getByRole('rowheader')).toHaveCount(count);
+  await expect(marks.first()).toBeHidden();
+  await table.getByRole('button', { name: 'etcd member e1' }).click();
+  await expect(page.locator('.why-card')).toContainText('e1');
+  await press(page, 't');
+  await expect(marks.first()).toBeVisible();
+});
+
+test('1.1.1: T makes a table of a panel that has none of its own', async ({ page }) => {
+  await open(page, '#/s/minority-leader?t=1s&p=raft,network&lang=en');
+  await press(page, 't');
+  const twin = page.locator('[data-panel="network"] .marks-twin');
+  await expect(twin.getByRole('rowheader').first()).toBeVisible();
+  await expect(page.locator('.marks-twin')).toHaveCount(1);
+  await twin.getByRole('button', { name: 'show the drawing' }).click();
+  await expect(page.locator('[data-twinned]')).toHaveCount(0);
+});
+
+test('2.3.1: heartbeats that would flash are a steady bar, until the run stands', async ({
+  page,
+}) => {
+  await open(page, '#/s/minority-leader?t=400ms&p=raft&free=1&lang=en');
+  const bars = page.locator('.raft-ring .beating');
+  await expect(bars).toHaveCount(0);
+  // Five heartbeats in a second, at this scenario's rate.
+  await page.keyboard.press(' ');
+  await expect(bars).not.toHaveCount(0);
+  const seen = await page.evaluate(async () => {
+    const count = (what: string) => document.querySelectorAll(`.raft-ring ${what}`).length;
+    const time = () => Number(document.documentElement.dataset.time);
+    const frames = new Set<string>();
+    for (const from = time(); time() < from + 300_000; await new Promise(requestAnimationFrame))
+      frames.add(`${count('.flight.beat')} dots, ${count('.beating') > 0 ? 'bars' : 'no bar'}`);
+    return [...frames];
+  });
+  expect(seen).toEqual(['0 dots, bars']);
+  await press(page, ' ');
+  await expect(bars).toHaveCount(0);
+});
+
+/** For each kind of mark and each look without hues and numbers, the states that have it. */
+function statesByLook(): Record<string, string[]> {
+  const paper = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
+  if (paper === null) throw new Error('no canvas');
+  const toneOf = (paint: string) => {
+    if (!/^(rgb|color|ok)/.test(paint)) return paint;
+    for (const colour of ['white', paint]) {
+      paper.fillStyle = colour;
+      paper.fillRect(0, 0, 1, 1);
+    }
+    return Math.min(...paper.getImageData(0, 0, 1, 1).data) > 170 ? 'hollow' : 'filled';
+  };
+  const found: Record<string, string[]> = {};
+  for (const mark of document.querySelectorAll<SVGElement>('#stage svg [data-state]')) {
+    const parts = [mark, ...mark.querySelectorAll(':not(title)')].flatMap((part) => {
+      const { fill, stroke, strokeDasharray, display } = getComputedStyle(part);
+      if (display === 'none' || part.matches('g')) return [];
+      if (part.matches('text, tspan')) return part.textContent.replace(/\d+/g, '');
+      const shape = part.getAttribute('d')?.replace(/[^a-z]/gi, '') ?? '';
+      return [part.tagName, shape, toneOf(fill), stroke === 'none', strokeDasharray].join();
+    });
+    const look = `${mark.classList[0]}: ${parts.join(' ')}`;
+    found[look] = [...new Set([...(found[look] ?? []), mark.dataset.state ?? ''])];
+  }
+  return found;
+}
+
+test('1.4.1: marks in different states differ in more than colour', async ({ page }) => {
+  const states = new Set<string>();
+  const divided = '#/s/minority-leader?t=3s&p=raft,network&free=1';
+  for (const hash of isFull ? [divided, '#/s/cap-side-by-side?t=6s&free=1'] : [divided]) {
+    await open(page, `${hash}&lang=en`);
+    const looks = Object.entries(await page.evaluate(statesByLook));
+    expect(looks.filter(([, its]) => its.length > 1)).toEqual([]);
+    for (const state of looks.flatMap(([, its]) => its)) states.add(state);
+  }
+  expect([...states]).toEqual(expect.arrayContaining(['leader', 'follower', 'open', 'cut']));
 });
 
 test.describe('in the hall', () => {

@@ -135,6 +135,8 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
         case 'black':
           screening.pause();
           return changeView(store, { isBlack: true });
+        case 'table':
+          return changeView(store, { tableView: !store.getState().view.tableView });
         case 'unfold':
           return press(stage.current, '[data-unfold]', 1);
         default:

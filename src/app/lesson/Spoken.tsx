@@ -1,6 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Lang } from '../../store/view';
 import { useOrreryState } from '../../ui/orrery';
+import { Twins } from '../shell/Twins';
+import { useOutlines } from './outlines';
 import { useScreen } from './watching';
 
 /** Milliseconds for which the stage has to stand still: options, verdict and figure come one after the other. */
@@ -11,11 +13,13 @@ const MOST = 4;
 /**
  * What a screen reader hears behind the sentence, once a scene is over: the verdict, what can be answered, and what
  * has changed in the picture. It is read off the stage, so it cannot differ from what is seen, whatever the figure.
+ * The outlines of less motion and the table of `T` are read off it too, and are fetched with this.
  */
 export default function Spoken() {
   const lang = useOrreryState(({ view }) => view.lang);
   const step = useScreen((screen) => screen.step);
   const isOver = useScreen(({ state }) => state === 'over');
+  useOutlines();
   const [said, setSaid] = useState({ step, lines: [] as readonly string[] });
   /** What the picture held when it was last told of. */
   const known = useRef<readonly string[]>([]);
@@ -46,6 +50,7 @@ export default function Spoken() {
   return (
     <div className="unseen" data-spoken>
       {said.step === step && said.lines.map((line) => <div key={line}>{line}</div>)}
+      <Twins />
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { type Say, useSay } from '../../ui/i18n';
 import { printTime } from '../../ui/narration';
 import { useOrrery } from '../../ui/orrery';
 import { placeOf } from '../lesson/segments';
+import { Twins } from './Twins';
 
 const quietMillis = 2000;
 
@@ -50,6 +51,8 @@ export default function Announcer() {
   return (
     <div className="unseen" aria-live="polite" data-announcer>
       {said}
+      {/* It stands in the panels; here it is fetched after the first picture. */}
+      <Twins />
     </div>
   );
 }

@@ -52,6 +52,7 @@ export type LessonCommand =
   | 'toggle'
   | `answer${number}`
   | 'unfold'
+  | 'table'
   | 'language'
   | 'explore'
   | 'black';
@@ -203,6 +204,7 @@ export const lessonRows: readonly KeyRow<LessonCommand>[] = [
   // The browser's own.
   { text: 'card', caps: ['Tab', 'Enter'], presses: {} },
   { text: 'unfold', caps: ['V'], presses: { v: 'unfold' } },
+  { text: 'table', caps: ['T'], presses: { t: 'table' } },
   { text: 'language', caps: ['L'], presses: { l: 'language' } },
   { text: 'depth', caps: ['E'], presses: { e: 'explore' } },
   { text: 'black', caps: ['.', 'B'], presses: { '.': 'black', b: 'black' } },

@@ -1,5 +1,7 @@
 import './raft.css';
 import { useMemo } from 'react';
+import { isPlaying } from '../../../store/playback';
+import type { State } from '../../../store/store';
 import { turnOf } from '../../../store/turns';
 import { useOrreryState } from '../../../ui/orrery';
 import { usePicking } from '../../../ui/usePicking';
@@ -16,11 +18,14 @@ import { leadersOf, readWorld } from './world';
 const PROJECTOR = 1.5;
 /** Height of the line above the drawing. */
 const HEAD = 24;
+/** Nothing comes and goes more often in a second (WCAG 2.3.1). */
+const FLASHES = 3;
 
 /** Raft: the ring of members, and the messages between them. */
 export default function RaftPanel({ instant, size, variant, side, differing }: PanelProps) {
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
   const turn = useOrreryState(turnOf);
+  const isSteady = useOrreryState(beatsTooFast);
   const { selection, onSelect } = usePicking(side);
   const over = useCutter(side);
   const texts = allTexts[lang];
@@ -53,8 +58,9 @@ export default function RaftPanel({ instant, size, variant, side, differing }: P
           differing={differing}
           texts={texts}
           still={reducedMotion}
+          isSteady={isSteady}
           scale={scale}
-          caption={`${texts.ring}: ${look}`}
+          caption={ringName(world, texts)}
           onSelect={onSelect}
           over={over}
           membersWait={turn === 'log'}
@@ -62,6 +68,23 @@ export default function RaftPanel({ instant, size, variant, side, differing }: P
       </figure>
     </div>
   );
+}
+
+/** Whether single heartbeats would flash at the rate at which the run plays. */
+function beatsTooFast({ run, playback, view: { rate } }: State): boolean {
+  const etcd = run?.input.scenario.cluster.etcd;
+  if (etcd == null || rate === 'events' || !isPlaying(playback)) return false;
+  return rate * 1e6 > FLASHES * etcd.tick * etcd.heartbeatTicks;
+}
+
+/** What a screen reader calls the ring: who leads, and where the network is cut. */
+export function ringName(world: RaftWorld, texts: RaftTexts): string {
+  const { sides = [], cuts = [] } = world.network ?? {};
+  const where =
+    sides.length > 1
+      ? sides.map(({ members }) => members.join(' ')).join(' | ')
+      : cuts.map(({ from, to }) => `${from}→${to}`).join(', ');
+  return `${texts.ring}: ${ringLook(world, texts)}${where && `. ${texts.look.cut}: ${where}`}`;
 }
 
 /** Whether the lamp has something to say. */

@@ -26,11 +26,21 @@ interface RingDrawingProps extends RingInput {
 /** The ring of members, their links and the messages between them. */
 export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
   const { scale, caption, onSelect, over, membersWait, ...input } = props;
-  const { world, now, width, height, selection, differing, texts, still } = input;
+  const { world, now, width, height, selection, differing, texts, still, isSteady = false } = input;
   const marks = useMemo(
     () =>
-      layoutRing({ world, now, width: width / scale, height, selection, differing, texts, still }),
-    [world, now, width, height, scale, selection, differing, texts, still],
+      layoutRing({
+        world,
+        now,
+        width: width / scale,
+        height,
+        selection,
+        differing,
+        texts,
+        still,
+        isSteady,
+      }),
+    [world, now, width, height, scale, selection, differing, texts, still, isSteady],
   );
   return (
     <div className="raft-paper">

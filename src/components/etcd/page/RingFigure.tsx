@@ -8,7 +8,7 @@ import type { FigureProps, NumbersOf } from '../../panel';
 import { appearanceOf } from '../memberWords';
 import { drawFiles, withCopies, withShortKeys } from './copies';
 import { drawRing } from './drawRing';
-import { ringLook } from './RaftPanel';
+import { ringName } from './RaftPanel';
 import { texts as allTexts } from './raftTexts';
 import { lookWord } from './ringMembers';
 import { LARGE } from './stageClients';
@@ -65,7 +65,7 @@ export default function RingFigure(props: FigureProps) {
     <div className={`raft raft-stage${isLarge ? ' large' : ''}`}>
       <Drawing
         className="raft-ring"
-        caption={`${texts.ring}: ${ringLook(world, texts)}`}
+        caption={ringName(world, texts)}
         marks={marks}
         draw={drawStage}
         scale={1}

@@ -305,7 +305,7 @@ function drawLinks(root: Layer, links: RingMarks['links']): void {
     .data(links, ({ id }) => id)
     .join('line')
     .call(attrs, {
-      class: ({ cut }) => (cut ? 'link cut' : 'link'),
+      class: ({ cut, isBeating }) => (cut ? 'link cut' : isBeating ? 'link beating' : 'link'),
       x1: ({ x1 }) => x1,
       y1: ({ y1 }) => y1,
       x2: ({ x2 }) => x2,

@@ -1,7 +1,7 @@
 import type { ClientView } from '../../client/types';
 import type { NetworkView } from '../../network/types';
 import type { MemberView } from '../types';
-import { type CrowdMark, type FlightMark, layoutFlights } from './flights';
+import { type CrowdMark, type FlightMark, layoutFlights, shapeOf } from './flights';
 import type { RaftTexts } from './raftTexts';
 import {
   type Axes,
@@ -30,6 +30,8 @@ export interface RingMarks {
     readonly x2: number;
     readonly y2: number;
     readonly cut: boolean;
+    /** It stands for the heartbeats that go over it. */
+    readonly isBeating?: true;
     readonly oneWay: (Point & { readonly angle: number }) | null;
   }[];
   readonly members: readonly MemberMark[];
@@ -56,6 +58,8 @@ export interface RingInput {
   readonly differing: ReadonlySet<string>;
   readonly texts: RaftTexts;
   readonly still: boolean;
+  /** Heartbeats follow each other too fast to be seen: they are a steady bar. */
+  readonly isSteady?: boolean;
 }
 
 const HEIGHT = 368;
@@ -64,7 +68,7 @@ const SHORTEST = 300;
 const ROOM_FOR_CLIENTS = 640;
 
 export function layoutRing(input: RingInput): RingMarks {
-  const { world, now, width, selection, differing, texts, still } = input;
+  const { world, now, width, selection, differing, texts, still, isSteady = false } = input;
   const compact = width < 480;
   const { height, axes } = sizeOf(input);
   const withClients = width >= ROOM_FOR_CLIENTS && world.clients.length > 0;
@@ -97,7 +101,8 @@ export function layoutRing(input: RingInput): RingMarks {
     )
     .map(outOfTheWay);
   const said = members.flatMap(({ words }) => words);
-  const { marks, crowds } = layoutFlights(world.flights, place, now, ground.line, still, said);
+  const single = isSteady ? world.flights.filter((one) => shapeOf(one) !== 'beat') : world.flights;
+  const { marks, crowds } = layoutFlights(single, place, now, ground.line, still, said);
   return {
     width,
     height,
@@ -105,7 +110,7 @@ export function layoutRing(input: RingInput): RingMarks {
       ground.scissors !== null && isOnWords(ground.scissors, said)
         ? { ...ground, scissors: null }
         : ground,
-    links: layoutLinks(world, places),
+    links: layoutLinks(world, places, isSteady),
     members,
     flights: marks,
     crowds,
@@ -132,7 +137,11 @@ function isSelected(selection: string | null, id: string): boolean {
   return selection === id || selection?.startsWith(`${id}/`) === true;
 }
 
-function layoutLinks(world: RaftWorld, places: ReadonlyMap<string, Point>): RingMarks['links'] {
+function layoutLinks(
+  world: RaftWorld,
+  places: ReadonlyMap<string, Point>,
+  isSteady: boolean,
+): RingMarks['links'] {
   const cut = new Set(world.network?.cuts.map(({ from, to }) => `${from}>${to}`));
   return world.members.flatMap((a, i) =>
     world.members.slice(i + 1).map((b) => {
@@ -147,10 +156,17 @@ function layoutLinks(world: RaftWorld, places: ReadonlyMap<string, Point>): Ring
         x2: to.x,
         y2: to.y,
         cut: there && back,
+        ...(isSteady &&
+          ((beats(a, b) && !there) || (beats(b, a) && !back)) && { isBeating: true as const }),
         oneWay: there === back ? null : there ? onLink(from, to) : onLink(to, from),
       };
     }),
   );
+}
+
+function beats(from: RaftWorld['members'][number], to: RaftWorld['members'][number]): boolean {
+  const areRunning = from.status === 'running' && to.status === 'running';
+  return areRunning && from.role === 'leader' && to.membership !== 'none';
 }
 
 /** A bar across a link that lets one direction through: near the sender that is not heard. */
