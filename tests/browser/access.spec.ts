@@ -320,15 +320,16 @@ test('1.1.1, 2.3.3: a still outlines what has changed, and T makes a table of it
   await expect(marks.first()).toBeVisible();
 });
 
-test('1.1.1: T makes a table of a panel that has none of its own', async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=1s&p=raft,network&lang=en');
-  await press(page, 't');
-  const twin = page.locator('[data-panel="network"] .marks-twin');
-  await expect(twin.getByRole('rowheader').first()).toBeVisible();
-  await expect(page.locator('.marks-twin')).toHaveCount(1);
-  await twin.getByRole('button', { name: 'show the drawing' }).click();
-  await expect(page.locator('[data-twinned]')).toHaveCount(0);
-});
+// Only Kubernetes has such panels, and its runs take their time.
+for (const panel of isFull ? ['placement', 'heartbeats'] : [])
+  test(`1.1.1: T makes a table of ${panel}, which has none of its own`, async ({ page }) => {
+    await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
+    await press(page, 't');
+    const twin = page.locator(`[data-panel="${panel}"] .marks-twin`);
+    await expect(twin.getByRole('rowheader').first()).toBeVisible();
+    await twin.getByRole('button', { name: 'show the drawing' }).click();
+    await expect(page.locator('[data-twinned]')).toHaveCount(0);
+  });
 
 test('2.3.1: heartbeats that would flash are a steady bar, until the run stands', async ({
   page,
@@ -384,6 +385,9 @@ test('1.4.1: marks in different states differ in more than colour', async ({ pag
   const divided = '#/s/minority-leader?t=3s&p=raft,network&free=1';
   for (const hash of isFull ? [divided, '#/s/cap-side-by-side?t=6s&free=1'] : [divided]) {
     await open(page, `${hash}&lang=en`);
+    await expect(
+      page.locator(`#stage svg [data-state${hash === divided ? '="cut"' : ''}]`).first(),
+    ).toBeAttached();
     const looks = Object.entries(await page.evaluate(statesByLook));
     expect(looks.filter(([, its]) => its.length > 1)).toEqual([]);
     for (const state of looks.flatMap(([, its]) => its)) states.add(state);

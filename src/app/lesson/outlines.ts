@@ -10,7 +10,8 @@ export function useOutlines(): void {
   const { store, box } = useOrrery();
   const { screen } = useWatching().screening;
   useEffect(() => {
-    const marks = () => [...(box?.current ?? document).querySelectorAll(MARKS)];
+    const within = () => box?.current ?? document;
+    const marks = () => [...within().querySelectorAll(MARKS)];
     let frame = 0;
     // The screen tells of a still before it is drawn: what stands there now is the one before.
     const stop = screen.subscribe(({ shot }, old) => {
@@ -19,12 +20,12 @@ export function useOutlines(): void {
       const looks = new Set(marks().map(lookOf));
       cancelAnimationFrame(frame);
       frame = requestAnimationFrame(() => {
+        for (const old of within().querySelectorAll('[data-changed]'))
+          old.removeAttribute('data-changed');
         // A name may tell more than is drawn, and a look may change for the sake of another thing.
         for (const mark of marks())
-          mark.toggleAttribute(
-            'data-changed',
-            !names.has(nameOf(mark)) && !looks.has(lookOf(mark)),
-          );
+          if (!names.has(nameOf(mark)) && !looks.has(lookOf(mark)))
+            bodyOf(mark).setAttribute('data-changed', '');
       });
     });
     return () => {
@@ -32,6 +33,13 @@ export function useOutlines(): void {
       cancelAnimationFrame(frame);
     };
   }, [screen, store, box]);
+}
+
+/** Its largest box or disc: its lines and words may reach across the picture. */
+function bodyOf(mark: Element): Element {
+  const areaOf = (shape: SVGGraphicsElement) => shape.getBBox().width * shape.getBBox().height;
+  const shapes = [...mark.querySelectorAll<SVGGraphicsElement>('rect, circle, ellipse')];
+  return shapes.filter(areaOf).sort((a, b) => areaOf(b) - areaOf(a))[0] ?? mark;
 }
 
 function nameOf(mark: Element): string | null {
