@@ -334,7 +334,7 @@ for (const panel of isFull ? ['placement', 'heartbeats'] : [])
 test('2.3.1: heartbeats that would flash are a steady bar, until the run stands', async ({
   page,
 }) => {
-  await open(page, '#/s/minority-leader?t=400ms&p=raft&free=1&lang=en');
+  await open(page, '#/s/minority-leader?t=0.4s&p=raft&free=1&lang=en');
   const bars = page.locator('.raft-ring .beating');
   await expect(bars).toHaveCount(0);
   // Five heartbeats in a second, at this scenario's rate.
