@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Lang } from '../../store/view';
 import { useOrreryState } from '../../ui/orrery';
-import { Twins } from '../shell/Twins';
+import { MarkTables } from '../shell/MarkTables';
 import { useOutlines } from './outlines';
 import { useScreen } from './watching';
 
@@ -50,7 +50,7 @@ export default function Spoken() {
   return (
     <div className="unseen" data-spoken>
       {said.step === step && said.lines.map((line) => <div key={line}>{line}</div>)}
-      <Twins />
+      <MarkTables />
     </div>
   );
 }

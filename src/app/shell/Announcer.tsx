@@ -8,7 +8,7 @@ import { type Say, useSay } from '../../ui/i18n';
 import { printTime } from '../../ui/narration';
 import { useOrrery } from '../../ui/orrery';
 import { placeOf } from '../lesson/segments';
-import { Twins } from './Twins';
+import { MarkTables } from './MarkTables';
 
 const quietMillis = 2000;
 
@@ -52,7 +52,7 @@ export default function Announcer() {
     <div className="unseen" aria-live="polite" data-announcer>
       {said}
       {/* It stands in the panels; here it is fetched after the first picture. */}
-      <Twins />
+      <MarkTables />
     </div>
   );
 }

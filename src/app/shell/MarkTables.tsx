@@ -1,4 +1,4 @@
-import './twins.css';
+import './markTables.css';
 import { type CSSProperties, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { changeView } from '../../store/store';
@@ -22,7 +22,7 @@ interface Twin {
  * `T` for every drawing that has no table of its own, in Explore and in a lesson. The rows are read off the marks,
  * so they cannot differ from the drawing, and a new panel or figure needs nothing for it.
  */
-export function Twins() {
+export function MarkTables() {
   return useOrreryState(({ view }) => view.tableView) ? <Tables /> : null;
 }
 
