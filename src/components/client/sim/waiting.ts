@@ -21,7 +21,9 @@ export function begun(
   given: Pick<ClientOperation, 'number' | 'label' | 'to'>,
 ): ClientOperation {
   return {
-    ...given,
+    number: given.number,
+    label: given.label,
+    to: given.to,
     operation: null,
     sentAt: event.at,
     deadline: null,
