@@ -24,6 +24,8 @@ export default defineConfig({
   use: {
     baseURL: `http://127.0.0.1:${port}`,
     viewport: { width: 1440, height: 900 },
+    // The server would compress every file anew for each first visit.
+    extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
     launchOptions: {
       ...(executablePath === null ? {} : { executablePath }),
       args: [
@@ -34,6 +36,8 @@ export default defineConfig({
         '--disable-sync',
         '--no-first-run',
         '--font-render-hinting=none',
+        // As in scripts/thrift.mjs: no core is idle, so only what is very hot is worth the dear optimiser.
+        '--js-flags=--invocation-count-for-turbofan=30000 --single-threaded-gc --min-semi-space-size=16',
       ],
     },
   },
