@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { expect, expectAccessible, open, ready, snapshot, test } from './support/test';
 
 /** Lessons that are watched: every one with scenes, step by step, as somebody who guesses badly goes through it. */
@@ -40,29 +40,60 @@ for (const id of WATCHED)
         const keys = keysThrough(id);
         const faults: string[] = [];
         const heights = new Set<number>();
-        for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
+        for (let step = 1; ; step += 1) {
+          const key = keys[step - 1] ?? 'PageDown';
+          const awaited =
+            key !== 'PageDown'
+              ? '[data-option]:enabled'
+              : Number(keys[step - 2]) > 0
+                ? '.option.was .verdict'
+                : null;
+          const height = await page.evaluate(reach, { step, awaited });
+          const place = height === null ? 'end' : `step ${step}`;
+          for (const fault of await faultsOf(page)) faults.push(`${place}: ${fault}`);
+          if (height === null) break;
           expect(step).toBeLessThanOrEqual(20);
-          await expect(sentence(page)).toHaveAttribute('data-step', String(step));
-          // Answers are judged once the run has been asked.
-          await page.evaluate(() => window.orrery?.settled());
-          if (keys[step - 1] !== 'PageDown')
-            await expect(page.locator('[data-option]:enabled').first()).toBeVisible();
-          else if (Number(keys[step - 2]) > 0)
-            await expect(page.locator('.option.was .verdict')).toBeVisible();
-          for (const fault of await faultsOf(page)) faults.push(`step ${step}: ${fault}`);
-          heights.add(await page.locator('#stage').evaluate((stage) => stage.clientHeight));
-          await page.keyboard.press(keys[step - 1] ?? 'PageDown');
-          await expect(sentence(page)).not.toHaveAttribute('data-step', String(step));
+          heights.add(height);
+          await page.keyboard.press(key);
         }
-        for (const fault of await faultsOf(page)) faults.push(`end: ${fault}`);
         if (theme === 'projector' && heights.size > 1)
           faults.push(`the stage is ${[...heights]} high`);
         expect(faults).toEqual([]);
       });
 
+/**
+ * In the page: waits until a step stands with what is `awaited` in sight, and gives the height of its stage; null = the
+ * end has come instead. Asked from outside, each of these conditions costs more than the step does.
+ */
+async function reach({ step, awaited }: { step: number; awaited: string | null }) {
+  const deadline = performance.now() + 15_000;
+  async function until(what: string, holds: () => boolean): Promise<void> {
+    while (!holds()) {
+      if (performance.now() > deadline) throw new Error(`step ${step}: waited in vain for ${what}`);
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+  }
+  const shown = () => document.querySelector('.say p')?.getAttribute('data-step');
+  await until('the one before to go', () => shown() !== undefined && shown() !== String(step - 1));
+  if (document.querySelector('.end') !== null) return null;
+  await until('its sentence', () => shown() === String(step));
+  // Answers are judged once the run has been asked.
+  await window.orrery?.settled();
+  if (awaited !== null)
+    await until(awaited, () => {
+      const one = document.querySelector(awaited);
+      if (one === null || getComputedStyle(one).visibility !== 'visible') return false;
+      const { width, height } = one.getBoundingClientRect();
+      return width > 0 && height > 0;
+    });
+  const stage = document.querySelector('#stage');
+  if (stage === null) throw new Error('there is no stage');
+  return stage.clientHeight;
+}
+
 /** For each step the key that leads on. Of a choice it is the option whose reason needs the most room. */
 function keysThrough(id: string): readonly string[] {
-  const { lesson } = parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8')) as {
+  const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8')) as {
     lesson: { ask?: { kind: string; options?: { because?: { en: string } }[] } }[];
   };
   return lesson.map(({ ask }) => {
