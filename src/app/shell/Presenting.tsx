@@ -3,6 +3,7 @@ import { useCallback, useEffect } from 'react';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { kept } from '../classroom/role';
 import { type Finder, lessonCommandFor, useKeyboard } from './keymap';
 
 /** Milliseconds that the pointer rests before it and the buttons go. */
@@ -23,9 +24,11 @@ export default function Presenting() {
     const { keyboard } = navigator as KeyboardLock;
     function onScreen(): void {
       const { view } = store.getState();
-      if (document.fullscreenElement === null && view.presenting !== null)
+      // A window that opens, such as the speaker view, takes the full screen away as well.
+      if (document.fullscreenElement === null && view.presenting !== null && document.hasFocus())
         changeView(store, togglePresenting(view));
     }
+    kept('presenting', store.getState().view.presenting);
     document.addEventListener('fullscreenchange', onScreen);
     // A frame may not be allowed to, and an iPhone cannot: there it is presented in the window.
     document.documentElement
@@ -34,6 +37,7 @@ export default function Presenting() {
       .catch(() => undefined);
     return () => {
       document.removeEventListener('fullscreenchange', onScreen);
+      kept('presenting', null);
       keyboard?.unlock();
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
     };

@@ -39,6 +39,7 @@ interface PlaceMark {
 
 export interface ReaderMark {
   readonly id: string;
+  readonly layer: 'readers' | 'writers';
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -83,10 +84,10 @@ export interface StoryInput
 export function layoutStory(input: StoryInput): StoryMarks {
   const { lane, position, network, show, room, size, selection, texts, words, lang } = input;
   const places = show.has('places') ? placesOf(lane, network) : [];
-  // Room is kept for whoever is seen in any step.
+  // Room is kept for whoever is seen in any step, unless three places need all of a phone's width.
+  const seen = input.variant === 'article' && places.length > 2 ? show : (input.ever ?? show);
   const readers = atEnds(lane, input.readers).filter(
-    (one) =>
-      (input.ever ?? show).has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
+    (one) => seen.has(layerOf(one)) && (one.writes || !isNextDoor(lane, places, one.node)),
   );
   const measures = measuresOf(input, readers, places);
   const { form, top, isSmall } = measures;
@@ -249,6 +250,7 @@ function readerMark(
   const text = reader.writes ? words.writer : words.reader;
   return {
     id: reader.id,
+    layer: layerOf(reader),
     x,
     y: form.y - box.height / 2,
     ...box,
