@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { load } from 'js-yaml';
 import { build } from 'vite';
+import { parse } from 'yaml';
 import { expect, inNode, test } from './support/test';
 import type { TraceOf } from './support/traces';
 
@@ -60,7 +60,7 @@ async function seedsHere(document: unknown, bySeed: Record<string, string>) {
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
-  const document = () => load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+  const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
   test(`${name}: Chromium's worker gives the traces of Node`, async () => {
     const seeds = await seedsHere(document(), bySeed);
