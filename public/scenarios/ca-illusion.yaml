@@ -142,8 +142,8 @@ lesson:
       - en: The question never reaches n3, so the write is refused.
         ko: n3에 물을 수 없으니 쓰기는 거절돼요.
         when: { moment: refused }
-      - en: Beside n3 nobody answers.
-        ko: n3 쪽에는 답이 없어요.
+      - en: "The writer at n3 gets no answer."
+        ko: "n3에서 쓰는 쪽은 답을 못 받아요."
         when: { moment: silent }
     noteRef: E2
   - stop: { moment: silent, plus: 1ms }
@@ -160,6 +160,13 @@ lesson:
         ko: 둘 다 옳지만, 어느 쪽도 모두에게 답하지는 못해요.
       - en: Under a cut, “CA” turns out to be CP.
         ko: 끊기고 보니 “CA”는 CP였어요.
+    noteRef: E3
+  - stop: { moment: silent, plus: 3ms }
+    clauses:
+      - en: "Copies can always be cut apart, so three were never “CA”."
+        ko: "사본끼리는 언제든 끊길 수 있으니 셋은 애초에 “CA”가 아니에요."
+      - en: "Only a single copy is, and only for those who reach it."
+        ko: "사본이 하나일 때만, 그것도 닿는 쪽에만 “CA”예요."
     noteRef: E3
 closing:
   takeaway:

@@ -99,8 +99,6 @@ lesson:
       - { type: Request, from: etcd/c1, first: 1 }
       - { type: App, to: etcd/n2, label: x=1, first: 1 }
       - { type: App, to: etcd/n3, label: x=1, first: 1 }
-      - { type: App, to: etcd/n4, label: x=1, first: 1 }
-      - { type: App, to: etcd/n5, label: x=1, first: 1 }
       - { type: AppResp, from: etcd/n2, first: 1 }
       - { type: AppResp, from: etcd/n3, first: 1 }
       - { type: Response, to: etcd/c1, first: 1 }
@@ -141,7 +139,7 @@ lesson:
           because:
             en: n1 and n2 are only two of five.
             ko: n1과 n2는 다섯 중 둘뿐이에요.
-        - text: { en: There and back, ko: 먼 곳을 왕복할 만큼 }
+        - text: { en: About 80 ms, ko: 80 ms쯤 }
           if: { fact: slow, below: 120 }
           because:
             en: Not in this run.

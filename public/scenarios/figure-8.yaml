@@ -44,7 +44,11 @@ timeline:
   - { at: 900ms, name: crash-a, do: crash, target: e1 }
   # (b) e5 leads by the votes of e3 and e4, and takes a write that reaches nobody.
   - { at: 1000ms, name: push-b, do: fire, target: e5, event: TIMER_FIRED }
-  - { when: { leader: [e5], after: push-b }, do: partition, groups: [[e1, e2, e3, e4], [e5]] }
+  # The cut moves an instant later, so that a step can end between the two.
+  - when: { leader: [e5], after: push-b }
+    plus: 1ms
+    do: partition
+    groups: [[e1, e2, e3, e4], [e5]]
   - { at: 1150ms, name: other, do: put, client: other, member: e5, key: y, value: 1 }
   - { at: 1300ms, name: crash-b, do: crash, target: e5 }
   # (c) e1 is back, leads by the votes of e2 and e3, and goes on copying. Its first try fails: e3 has voted in that term.
@@ -139,41 +143,46 @@ expect:
   - { path: etcd.leader, equals: e5 }
 figure: ring
 lesson:
-  - stop: 500ms
-    show: [members, ownTerms, ownTermCommit]
-    clauses:
-      - en: "Here an “ok” will get lost."
-        ko: 여기서는 “ok”를 받은 쓰기가 사라져요.
-      - en: One rule prevents that. First we leave it on.
-        ko: 이를 막는 규칙을 먼저 켜 두고 봐요.
-    noteRef: E5
   - from: { moment: write }
     stop: { moment: stored, plus: 20ms }
     show: [members, ownTerms, ownTermCommit, entries, clients, titled]
     fly: [{ type: Prop, from: e2 }, { type: App, label: x=1, first: 4 }]
     clauses:
-      - en: Behind a cut only e1 and e2 get x=1.
-        ko: 네트워크가 끊겨 x=1은 e1과 e2만 받아요.
-        when: { moment: stored }
-      - en: The log notes the term with each entry.
-        ko: 로그의 항목에는 임기가 함께 적혀요.
+      - en: "One rule keeps an “ok” from getting lost. It is on."
+        ko: "“ok”를 지키는 규칙을 켜 두었어요."
+      - en: "Behind a cut only e1 and e2 note x=1, with its term."
+        ko: "끊겨서 e1과 e2만 x=1을 임기와 함께 적어요."
         when: { moment: stored }
     noteRef: E5
-  - stop: { moment: crash-b, plus: 1ms }
-    lasts: 3500ms
-    through: [{ moment: leads-b }]
+  - stop: { moment: leads-b }
+    lasts: 3s
     clauses:
-      - { en: e1 stops., ko: e1이 멈춰요., when: { moment: crash-a, plus: 1ms } }
-      - en: "e5 is elected, notes y=1 all alone,"
-        ko: "e5가 리더가 되어 y=1을 혼자만 적고,"
+      - en: "e1 stops."
+        ko: "e1이 멈춰요."
+        when: { moment: crash-a, plus: 1ms }
+      - en: "The other side elects e5, for a newer term."
+        ko: "건너편은 e5를 새 임기의 리더로 뽑아요."
+        when: { moment: leads-b }
+    noteRef: E5
+  - stop: { moment: crash-b, plus: 1ms }
+    lasts: 3s
+    clauses:
+      - en: "We move the cut, so e5 notes y=1 all alone."
+        ko: "끊는 곳을 옮기니 e5는 y=1을 혼자만 적어요."
         when: { moment: noted }
-      - { en: and stops too., ko: 역시 멈춰요., when: { moment: crash-b, plus: 1ms } }
+      - en: "Then it stops too."
+        ko: "그러고는 역시 멈춰요."
+        when: { moment: crash-b, plus: 1ms }
     noteRef: E5
   - stop: { moment: copied }
     fly: [{ type: App, from: e1, to: e3, label: x=1, first: 1 }]
     clauses:
-      - { en: e1 leads again., ko: e1이 다시 리더예요., when: { moment: leads-c } }
-      - { en: Now three of five have x=1., ko: 이제 셋이 x=1을 가졌어요., when: { moment: copied } }
+      - en: "We move the cut again. e1 leads,"
+        ko: "끊는 곳을 또 옮겨요. e1이 이끌고,"
+        when: { moment: leads-c }
+      - en: "and now three of five have x=1."
+        ko: "셋이 x=1을 가져요."
+        when: { moment: copied }
     noteRef: E5
     notes:
       en: "If they are stuck, ask: in which term was x=1 written, and what does e5 have in its place?"
@@ -206,12 +215,14 @@ lesson:
     noteRef: E5
   - stop: { moment: back, plus: 10ms }
     clauses:
-      - { en: e1 and e2 stop., ko: e1과 e2가 멈춰요., when: { moment: crash-c, plus: 1ms } }
-      - { en: e5 is back., ko: e5가 돌아와요., when: { moment: back } }
+      - { en: e1 and e2 stop., ko: "e1, e2가 멈추고,", when: { moment: crash-c, plus: 1ms } }
+      - { en: "The cut heals, and e5 is back.", ko: e5가 돌아와 이어져요., when: { moment: back } }
     ask:
       kind: choice
       at: members
-      question: { en: Who can get all three votes?, ko: 누가 세 표를 다 얻을 수 있을까요? }
+      question:
+        en: None votes for a log that ends in an older term than its own. Who wins?
+        ko: 마지막 항목이 자기보다 낡으면 안 뽑아요. 누가 이길까요?
       reveal: { moment: leads-d }
       options:
         - text: { en: "e3, with the majority’s x=1", ko: 과반수의 x=1을 가진 e3 }
@@ -234,11 +245,11 @@ lesson:
         { type: App, from: e5, to: e4, label: y=1, first: 1 },
       ]
     clauses:
-      - en: "e5: its entry has the newest term."
-        ko: 항목의 임기가 가장 새로운 e5예요.
+      - en: "e5: its y=1 is of a newer term."
+        ko: "y=1의 임기가 더 새로우니 e5예요."
         when: { moment: leads-d }
-      - en: It overwrites x=1. Nobody had heard “ok”.
-        ko: x=1을 덮어써요. “ok”를 받은 쪽은 없었어요.
+      - en: "It takes the place of x=1, which never had an “ok”."
+        ko: "x=1을 덮어쓰지만, “ok”를 받은 적은 없는 값이에요."
         when: { moment: struck }
     noteRef: E5
   - from: { moment: copied-2, plus: -3ms }

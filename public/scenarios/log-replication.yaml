@@ -77,8 +77,8 @@ lesson:
     fly: [{ type: Request }]
     clauses:
       - { en: A writer sends x=1., ko: 쓰는 쪽이 x=1을 보내요., when: { moment: write } }
-      - en: The leader adds it to its log.
-        ko: 리더가 로그에 덧붙여요.
+      - en: "The leader adds it to its log, not yet final."
+        ko: "리더가 로그에 덧붙여요. 아직 확정은 아니에요."
         when: { moment: appended }
     noteRef: E5
     notes:

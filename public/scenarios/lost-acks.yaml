@@ -121,12 +121,12 @@ lesson:
     facts:
       gap: { between: [cut, heal] }
     clauses:
-      - en: "Each second n1 also added to a list, for {gap}."
-        ko: "n1은 {gap} 동안 1초에 하나씩 목록에도 더했어요."
+      - en: "For {gap} n1 has also taken one new write a second, besides x."
+        ko: "n1은 {gap} 동안 x 말고도 새 값을 1초에 하나씩 받았어요."
     noteRef: E3
     notes:
-      en: "If they are stuck, ask: which of these additions has any other machine seen?"
-      ko: 막히면 이렇게 물어보세요. 이 항목 중 다른 머신이 본 것이 있을까요?
+      en: "If they are stuck, ask: which of these writes has any other machine seen?"
+      ko: 막히면 이렇게 물어보세요. 이 값 중 다른 머신이 본 것이 있을까요?
     ask:
       kind: choice
       question:
@@ -160,8 +160,8 @@ lesson:
       - en: n1 follows the new primary and throws its own writes away.
         ko: n1은 새 프라이머리를 따르며 자기 쓰기를 버려요.
         when: 49s
-      - en: "Above, it had said “ok” to {gone} of them."
-        ko: "위에서는 그중 {gone}개에 “ok”라고 했어요."
+      - en: "Above, {gone} had their “ok”: one a second until n1 found out."
+        ko: "위에서는 알아챌 때까지 1초에 하나씩, {gone}개에 “ok”라고 했어요."
         when: 49s
     noteRef: E3
 closing:

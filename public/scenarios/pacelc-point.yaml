@@ -77,8 +77,8 @@ lesson:
     clauses:
       - en: One etcd, read in two ways.
         ko: 같은 etcd를 두 방법으로 읽어요.
-      - en: On an ordinary day the strict read waits longer.
-        ko: 평소에는 엄격한 읽기가 더 오래 기다려요.
+      - en: "Far from the leader, the strict read waits long."
+        ko: "리더에서 멀면 엄격한 읽기는 오래 기다려요."
         when: { moment: told }
     noteRef: E4
   - stop: { moment: silent }
@@ -99,18 +99,31 @@ lesson:
     from: 5900ms
     show: [plane]
     clauses:
-      - en: Over all clients, each way makes one point.
-        ko: 모든 클라이언트를 모으면 방법마다 점이 하나예요.
-      - en: Strict reads wait longer and answer fewer, but are never old.
-        ko: 엄격한 읽기는 더 느리고 덜 답하지만, 낡은 적이 없어요.
+      - en: "All reads and writes together make one point for each way."
+        ko: "읽기와 쓰기를 모두 모으면 방법마다 점이 하나예요."
+      - en: "Most clients are near the leader, so the usual wait is short."
+        ko: "대부분은 리더 가까이에 있어서 보통은 금방이에요."
     noteRef: E4
-  - stop: { moment: heal, plus: 20ms }
+  - stop: 5901ms
+    clauses:
+      - en: "The side that is cut off cannot write: neither point is at the top."
+        ko: "끊긴 쪽은 쓰지 못하니 어느 점도 맨 위가 아니에요."
+      - en: "Strict reads fail there too, but are never old."
+        ko: "엄격한 읽기는 거기서 읽지도 못하지만, 낡는 일은 없어요."
+    noteRef: E4
+  - stop: { moment: heal, plus: 1ms }
     from: { moment: heal, plus: -5ms }
     show: [strict, names, places]
     clauses:
-      - en: The link is back, and n3 moves to a third place.
-        ko: 다시 이어졌고, n3이 셋째 장소로 옮겨 가요.
+      - en: "The link is back, and n3 moves to a third place."
+        ko: "다시 이어졌고, n3이 셋째 장소로 옮겨 가요."
         when: { moment: heal, plus: 1ms }
+    noteRef: E4
+  - stop: { moment: heal, plus: 1001us }
+    show: [plane]
+    clauses:
+      - en: "With n3 far away, we measure again."
+        ko: "n3이 멀어진 채로 다시 재요."
     noteRef: E4
     notes:
       en: "If they are stuck, ask: how far away is the nearest majority now, and does a cut leave it whole?"
@@ -125,12 +138,12 @@ lesson:
         away: { path: lab.etcd.all.read.p50, at: 11900ms }
         up: { path: lab.etcd.answered, at: 15s }
       options:
-        - text: { en: To the right, ko: 오른쪽으로 }
+        - text: { en: "Right: slower", ko: "오른쪽: 느려져요" }
           if: { all: [{ fact: away, above: 20 }, { fact: up, above: 0.55 }] }
           because:
             en: Not in this run.
             ko: 이번 실행에서는 아니에요.
-        - text: { en: Right and down, ko: 오른쪽 아래로 }
+        - text: { en: "Right and down: fewer answers", ko: "오른쪽 아래: 답도 줄어요" }
           if: { fact: away, above: 20 }
           because:
             en: The larger side keeps its majority. A slow answer is an answer.
@@ -141,7 +154,6 @@ lesson:
             ko: n3은 가까운 과반수의 셋째였어요.
   - stop: 15s
     answers: true
-    from: { moment: heal, plus: 20ms }
     show: [plane]
     clauses:
       - en: The nearest majority is far now, so the point goes right.
@@ -153,10 +165,17 @@ lesson:
     noteRef: E4
   - stop: 15001ms
     clauses:
-      - en: "Under a partition it chooses consistency: PC."
-        ko: 분할(P) 중에 일관성(C)을 고르니 PC예요.
-      - en: "Else it does so, too: EC."
-        ko: 그 밖(E)에도 일관성을 고르니 EC예요.
+      - en: "PACELC asks: under a Partition, Availability or Consistency?"
+        ko: "PACELC는 분할(P) 때 가용성(A)과 일관성(C),"
+      - en: "Else, low Latency or Consistency?"
+        ko: "그 밖(E)에는 지연(L)과 일관성 중 고르기예요."
+    noteRef: E4
+  - stop: 15002ms
+    clauses:
+      - en: "Under a partition strict reads give up answers for C: PC."
+        ko: "엄격한 읽기는 분할 중에 답 대신 일관성을 고르니 PC,"
+      - en: "Else they give up time for it: EC."
+        ko: "그 밖에는 속도 대신 일관성을 고르니 EC예요."
     noteRef: E4
 closing:
   takeaway:

@@ -31,6 +31,7 @@ cluster:
         preset: riak-lww
         set: { hintReplay: 1s }
         title: { en: Stand-ins allowed, ko: 대신 받기 허용 }
+      # For the challenge.
       - name: vectors
         preset: riak-siblings
         set: { hintReplay: 1s }
@@ -87,8 +88,8 @@ lesson:
     from: { moment: cut, plus: -5ms }
     show: [first, second, names, owners, values, writers, readers]
     clauses:
-      - en: A cut leaves the writer one owner.
-        ko: 끊기고 나니 쓰는 쪽에는 주인이 하나예요.
+      - en: "The writer counts x up in fives. A cut leaves it one owner."
+        ko: "x를 다섯씩 올리며 쓰는데, 끊겨서 주인이 하나만 남아요."
         when: { moment: cut }
     noteRef: E2
     notes:
@@ -154,59 +155,16 @@ lesson:
     noteRef: E2
   - stop: { moment: handed }
     from: { moment: heal, plus: -5ms }
-    show: [second, names, owners, values]
+    show: [first, second, names, owners, values]
     fly:
       - { type: HINT, from: clock/n4, to: clock/n1, first: 1 }
     clauses:
-      - en: The link is back.
-        ko: 다시 이어졌어요.
+      - en: "The link is back, and x goes on rising."
+        ko: "다시 이어졌고, x는 계속 올라가요."
         when: { moment: heal }
-      - en: The stand-in hands over what it has kept.
-        ko: 대신 받은 머신이 맡아 둔 값을 주인에게 넘겨요.
+      - en: "Below, the stand-in hands over what it has kept."
+        ko: "아래에서는 대신 받은 머신이 맡아 둔 값을 넘겨요."
         when: { moment: handed }
-    noteRef: E3
-  - stop: { moment: handed, plus: 1ms }
-    show: [second, third, names]
-    clauses:
-      - en: Both sides also added to a list.
-        ko: 양쪽에서 목록에 항목도 더했어요.
-      - en: Above, the clock decides.
-        ko: 위에서는 시계가 정해요.
-    noteRef: E3
-    ask:
-      kind: choice
-      question:
-        en: Where do additions get lost?
-        ko: 항목은 어디서 사라질까요?
-      reveal: 11s
-      facts:
-        a: { path: lab.vectors.lost, at: 11s }
-        b: { path: lab.clock.lost, at: 11s }
-      options:
-        - text: { en: Only above, ko: 위에서만 }
-          if: { all: [{ fact: a, below: 1 }, { fact: b, above: 0 }] }
-          because:
-            en: Not in this run.
-            ko: 이번 실행에서는 아니에요.
-        - text: { en: In both, ko: 둘 다에서 }
-          if: { fact: a, above: 0 }
-          because:
-            en: Neither list has seen the other, so below both stay.
-            ko: 두 목록이 서로를 못 봤으니 아래에서는 둘 다 남겨요.
-        - text: { en: Nowhere, ko: 어디서도 안 사라져요 }
-          because:
-            en: All is handed over. Then the clock drops the older list.
-            ko: 다 넘겨주기는 해요. 그다음 시계가 옛 목록을 버려요.
-  - stop: 11s
-    answers: true
-    show: [second, third, names, lost]
-    clauses:
-      - en: The clock drops the older list.
-        ko: 시계는 옛 목록을 버려요.
-        when: 11s
-      - en: Version vectors note who saw what, and keep both.
-        ko: 버전 벡터는 누가 무엇을 봤는지 적어 두고 둘 다 남겨요.
-        when: 11s
     noteRef: E3
 closing:
   takeaway:
@@ -217,17 +175,16 @@ closing:
     en: "A product is no letter pair: here one setting turns CP into AP."
     ko: 제품이 글자 둘로 정해지지는 않아요. 여기서는 설정 하나로 CP가 AP가 돼요.
   challenge:
-    en: Cut off n5 alone. Do stand-ins still help its writer?
-    ko: n5만 따로 끊어 보세요. 대신 받기가 그래도 도움이 될까요?
+    en: "Both sides also add to a list. A third store keeps both lists. Heal early: does it lose as much as the second?"
+    ko: "양쪽은 목록에 항목도 더해요. 셋째 저장소는 두 목록을 다 남겨요. 일찍 이어 보세요. 둘째만큼 잃을까요?"
   because:
-    en: "No: a write needs two machines, and there is nobody to stand in."
-    ko: 아니요. 쓰기에는 머신 둘이 필요한데 대신 받을 머신이 없어요.
+    en: "It loses nothing: its version vectors note who saw what. The second keeps only the newer list. The foot of each column counts the loss."
+    ko: "하나도 잃지 않아요. 누가 무엇을 봤는지 버전 벡터에 적어 두니까요. 둘째는 새 목록만 남겨요. 잃은 수는 열 맨 아래에 있어요."
   deeds:
-    - label: { en: Cut off n5, ko: n5 끊기 }
-      at: 1201ms
-      after: 4s
+    - label: { en: Heal early, ko: 일찍 잇기 }
+      at: 4s
+      after: 7s
       rests: true
       actions:
         - { do: heal }
-        - { do: partition, groups: [[n1, n2, n3, n4], [n5]] }
 lanes: [you, strict, clock, vectors]

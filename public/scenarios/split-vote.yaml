@@ -55,22 +55,24 @@ expect:
 figure: ring
 lesson:
   - stop: 490ms
-    show: [members, majority]
+    show: [members, majority, timers]
     clauses:
       - { en: "Four members, and no leader yet.", ko: "멤버는 넷, 리더는 아직 없어요." }
-      - { en: It takes three votes., ko: 리더가 되려면 세 표가 필요해요. }
+      - en: Each waits until its ring runs out, then needs three votes.
+        ko: 저마다 고리가 다 줄 때까지 기다렸다가 세 표를 모아야 해요.
     noteRef: E5
   - stop: { moment: both-heard }
-    show: [members, votes, rivals]
+    show: [members, votes, rivals, timers]
     fly: [{ type: Vote, from: e1, to: e4 }, { type: Vote, from: e2, to: e3 }]
     clauses:
       - en: We end two waits in the same instant.
         ko: 두 멤버의 기다림을 동시에 끝내요.
         when: { moment: second }
-      - en: e1 and e2 both ask for votes.
-        ko: e1과 e2가 모두 표를 부탁해요.
+      - en: "e1 and e2 ask for votes in the same round, called a term."
+        ko: "e1과 e2가 같은 판에서 표를 부탁해요. 이 한 판이 임기예요."
         when: { moment: both-heard }
   - stop: { moment: tie }
+    show: [members, votes, rivals]
     fly: [{ type: VoteResp, label: "yes" }]
     clauses:
       - en: The others vote for whoever reached them first.

@@ -108,9 +108,17 @@ lesson:
     show: [members, leader, values, clients, titled]
     fly: [{ type: Request, to: e2 }]
     clauses:
-      - en: "Two clients read x at e2: one local, one strict."
-        ko: e2에서 x를 로컬 읽기와 엄격한 읽기로 읽어요.
+      - en: "Two clients read at e2. A local read takes what e2 has."
+        ko: "둘이 e2에서 읽어요. 로컬 읽기는 e2의 값을 그대로 받아요."
+      - en: "For a strict read e2 first checks with the leader."
+        ko: "엄격한 읽기는 e2가 먼저 리더에게 확인해요."
         when: { moment: read }
+    noteRef: E2
+  - stop: { moment: read, plus: 1200us }
+    fly: [{ type: Request, to: e2 }]
+    clauses:
+      - en: "Both ask for x, and e2 is still cut off."
+        ko: "둘 다 x를 묻는데, e2는 아직 끊겨 있어요."
     noteRef: E2
     notes:
       en: "If they are stuck, ask: whom must e2 ask for each kind of read, and whom can it reach?"
@@ -152,7 +160,10 @@ lesson:
     wait: 1600ms
     facts: { slow: { between: [read, gave-up] } }
     clauses:
-      - { en: For a strict read e2 must ask the leader., ko: 엄격한 읽기는 리더에게 확인해야 해요. }
+      - {
+          en: The strict read’s check never reaches the leader.,
+          ko: 엄격한 읽기의 확인은 리더에 닿지 못해요.,
+        }
       - en: "After {slow} the reader gives up."
         ko: "읽는 쪽은 {slow} 뒤에 포기해요."
         when: { moment: gave-up }

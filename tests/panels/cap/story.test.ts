@@ -65,7 +65,7 @@ test('a point is where the panel has it, until the network is whole again', () =
   const before = endOf('pacelc-point', 3, 'etcd');
   expect(before.median).toBe(before.lane.point.latency);
   expect(before.median).toBeLessThan(10_000);
-  expect(endOf('pacelc-point', 5, 'etcd').median).toBeGreaterThan(80_000);
+  expect(endOf('pacelc-point', 7, 'etcd').median).toBeGreaterThan(80_000);
 });
 
 test('the newer write has the earlier stamp, and no copy has it', () => {

@@ -112,6 +112,11 @@ describe('what members hold', () => {
     expect([rule(5), held('figure-8', 5)[2]]).toEqual(['with the rule', '(x=1 term 2)']);
     expect([rule(8), held('figure-8', 8)[2]]).toEqual(['without the rule', 'x=2 term 6']);
   });
+
+  test('turns an ok into a loss only when it is overwritten', () => {
+    const heard = (step: number) => stageAt('figure-8', step).stage.boxes[0]?.words[0]?.text;
+    expect([heard(8), heard(9)]).toEqual(['ok', 'ok, but lost']);
+  });
 });
 
 test('clients are called as the lesson calls them, in the language of the page', () => {

@@ -61,8 +61,9 @@ export default function RingFigure(props: FigureProps) {
     titles,
     leases,
   ]);
+  const hasLogs = show.has('logs') || show.has('entries');
   return (
-    <div className={`raft raft-stage${isLarge ? ' large' : ''}`}>
+    <div className={`raft raft-stage${isLarge ? ' large' : ''}${hasLogs ? ' logs' : ''}`}>
       <Drawing
         className="raft-ring"
         caption={`${texts.ring}: ${ringLook(world, texts)}`}

@@ -66,6 +66,8 @@ export interface RaftTexts {
     readonly newest: string;
     readonly could: string;
     readonly saved: string;
+    /** In place of an `ok` whose write was overwritten. */
+    readonly lost: string;
     readonly committed: string;
     readonly renew: string;
     readonly lease: string;
@@ -165,6 +167,7 @@ const en: RaftTexts = {
     newest: 'newest?',
     could: 'could I?',
     saved: 'saved',
+    lost: 'ok, but lost',
     committed: 'committed',
     renew: 'renew',
     lease: 'lease',
@@ -251,6 +254,7 @@ const ko: RaftTexts = {
     newest: '최신?',
     could: '될까요?',
     saved: '저장함',
+    lost: 'ok인데 사라짐',
     committed: '커밋됨',
     renew: '갱신',
     lease: '리스',

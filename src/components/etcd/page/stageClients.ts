@@ -20,7 +20,7 @@ export interface BoxMark extends Point {
 interface Line extends Point {
   readonly text: string;
   readonly anchor: 'start' | 'middle' | 'end';
-  readonly tone: 'typed' | 'heard' | 'meaning' | 'waited';
+  readonly tone: 'typed' | 'heard' | 'meaning' | 'waited' | 'lost';
 }
 
 interface Circle extends Point {

@@ -17,7 +17,7 @@ import { bodyOf, lookWord, type MemberMark, timerOf } from './ringMembers';
 import { type BoxMark, LARGE, LOW, layoutBoxes } from './stageClients';
 import { type DiskMark, diskOf } from './stageDisks';
 import { type Carriage, type End, layoutCarried, layoutLanded } from './stageFlights';
-import { valuesIn } from './stageValues';
+import { valuesIn, withLoss } from './stageValues';
 import { SEATS, seatsIn, type VotersMark, votersOf } from './stageVoters';
 import { type RaftWorld, sideOf, votesAmong } from './world';
 
@@ -154,7 +154,7 @@ export function layoutStage(input: StageInput): StagedRing {
     crowds: [],
     clients: [],
     stage: {
-      boxes,
+      boxes: show.has('entries') ? boxes.map((box) => withLoss(box, input)) : boxes,
       votes: show.has('votes') ? votesOf(world.election, plan, input) : [],
       disks: show.has('disks')
         ? world.members

@@ -3,7 +3,7 @@ import type { LogCell, MemberView } from '../types';
 import type { RaftTexts } from './raftTexts';
 import type { Point } from './ringGeometry';
 import type { ValueMark } from './ringMembers';
-import { LARGE, widthOf } from './stageClients';
+import { type BoxMark, LARGE, widthOf } from './stageClients';
 import type { RaftWorld } from './world';
 
 /** What members of a lesson's ring hold: values by key, the end of a log, or the newest entry with its term. */
@@ -36,6 +36,23 @@ export function valuesIn({ world, show, size, texts, isLarge = false }: Holding,
     const x = Math.min(size.width - half, Math.max(half, at.x));
     const side = at.y > middle ? 1 : -1;
     return rowOf(cells, { x, y: at.y + side * (at.r + 20) }, isLarge);
+  };
+}
+
+/** A client's `ok` says so once another entry is committed in the place of its write. */
+export function withLoss(box: BoxMark, { world, texts }: Holding): BoxMark {
+  const asked = world.clients.find(({ id }) => id === box.id)?.operations.at(-1)?.label;
+  const cells = world.members.flatMap(({ log }) => log);
+  const own = cells.findLast(({ label }) => `put ${label}` === asked);
+  if (box.outcome !== 'ok' || own === undefined) return box;
+  const isCommitted = committedIn(world);
+  if (!cells.some((cell) => cell.index === own.index && cell.term > own.term && isCommitted(cell)))
+    return box;
+  return {
+    ...box,
+    words: box.words.map((line) =>
+      line.tone === 'heard' ? { ...line, text: texts.stage.lost, tone: 'lost' } : line,
+    ),
   };
 }
 

@@ -51,11 +51,13 @@ function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
   const lanes = props.lanes.map((lane): LaneView => {
     const { latency, answered, stale } = lane.point;
     const now = instant.objects.get(`latency/${lane.name}`);
+    // Until something is measured anew, the point stays where it was.
+    const median = now?.kind === 'latency' ? now.median : null;
     const trail = latency === null || answered === null ? [] : [{ latency, answered }];
     return {
       ...lane,
       title: { ...lane.title, [lang]: `${lane.title[lang]}${stale ? ` ${someOld}` : ''}` },
-      point: { ...lane.point, latency: now?.kind === 'latency' ? now.median : latency, trail },
+      point: { ...lane.point, latency: median ?? latency, trail },
     };
   });
   const marks = layoutPlane({

@@ -67,11 +67,10 @@ export function fateOf(
   words: StoryTexts,
 ): { readonly tone: Tone; readonly text: string } | null {
   if (durability === null) return null;
-  const { lost, acknowledged } = durability;
-  const all = printCount(acknowledged);
+  const { lost } = durability;
   return lost > 0
-    ? { tone: 'bad', text: words.lost(printCount(lost), all) }
-    : { tone: 'plain', text: words.keptAll(all) };
+    ? { tone: 'bad', text: words.lost(printCount(lost)) }
+    : { tone: 'plain', text: words.keptAll };
 }
 
 /** How many of its answers the checker has found old. */

@@ -21,8 +21,8 @@ export interface StoryTexts {
   /** Behind the name of a point on the plane. */
   readonly someOld: string;
   readonly axes: { readonly latency: string; readonly answered: string };
-  readonly lost: (lost: string, all: string) => string;
-  readonly keptAll: (all: string) => string;
+  readonly lost: (lost: string) => string;
+  readonly keptAll: string;
   /** On messages between members: a leader's question before it answers a read, and what it hears. */
   readonly stillLeader: string;
   readonly yes: string;
@@ -51,8 +51,8 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
     stale: (old, all) => `${old} of ${all} answers are old`,
     someOld: '(some\u00a0old)',
     axes: { latency: 'usual wait without a cut', answered: 'answered under a cut' },
-    lost: (lost, all) => `${lost} of ${all} writes are gone`,
-    keptAll: (all) => `all ${all} writes are there`,
+    lost: (lost) => `writes gone after “ok”: ${lost}`,
+    keptAll: 'no write is gone after “ok”',
     stillLeader: 'still leader?',
     yes: 'yes',
     got: (span) => `What clients got in the last ${span}`,
@@ -77,8 +77,8 @@ export const STORY_TEXTS: Readonly<Record<Lang, StoryTexts>> = {
     stale: (old, all) => `답 ${all}개 중 ${old}개가 낡았어요`,
     someOld: '(일부\u00a0낡음)',
     axes: { latency: '평소에 기다리는 시간', answered: '끊겼을 때 답한 비율' },
-    lost: (lost, all) => `쓴 값 ${all}개 중 ${lost}개가 사라졌어요`,
-    keptAll: (all) => `쓴 값 ${all}개가 모두 남았어요`,
+    lost: (lost) => `“ok” 뒤에 ${lost}개가 사라졌어요`,
+    keptAll: '“ok” 받은 값이 모두 남았어요',
     stillLeader: '아직 리더?',
     yes: '네',
     got: (span) => `지난 ${span} 동안 클라이언트가 받은 답`,
