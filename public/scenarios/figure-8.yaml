@@ -160,7 +160,7 @@ lesson:
       - en: "e1 stops."
         ko: "e1이 멈춰요."
         when: { moment: crash-a, plus: 1ms }
-      - en: "The other side elects e5, for a newer term."
+      - en: "Across the cut e5 is elected, for a newer term."
         ko: "건너편은 e5를 새 임기의 리더로 뽑아요."
         when: { moment: leads-b }
     noteRef: E5
