@@ -57,11 +57,9 @@ export function outcomeOfObjects(world: ClusterWorld): ObjectOutcome {
   if (store === null) throw new Error('a Kubernetes cluster has an etcd');
   let found = known.get(store.keys);
   if (found === undefined) {
-    let objects: ObjectOutcome['objects'] | undefined;
     found = {
       get objects() {
-        objects ??= Object.defineProperties({}, propertiesOf(store));
-        return objects;
+        return Object.defineProperties({}, propertiesOf(store));
       },
       get pods() {
         return countsOf(store);

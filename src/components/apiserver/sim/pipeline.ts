@@ -165,36 +165,7 @@ export function askObject(turn: ServerTurn, { kind, info, request }: InFlight): 
 }
 
 function moved(flight: InFlight, event: StageEvent['type']): InFlight {
-  // Field by field: a request moves some twenty times, and a spread of so many costs ten times as much.
-  return {
-    request: flight.request,
-    since: flight.since,
-    stage: nextStage(flight.stage, event),
-    info: flight.info,
-    flow: flight.flow,
-    headers: flight.headers,
-    user: flight.user,
-    identity: flight.identity,
-    decisions: flight.decisions,
-    kind: flight.kind,
-    object: flight.object,
-    existing: flight.existing,
-    isCurrent: flight.isCurrent,
-    namespace: flight.namespace,
-    parsed: flight.parsed,
-    sent: flight.sent,
-    mutations: flight.mutations,
-    refusedBy: flight.refusedBy,
-    annotations: flight.annotations,
-    paused: flight.paused,
-    awaits: flight.awaits,
-    waits: flight.waits,
-    heard: flight.heard,
-    unconfirmed: flight.unconfirmed,
-    revision: flight.revision,
-    tries: flight.tries,
-    warnings: flight.warnings,
-  } satisfies Record<keyof InFlight, unknown> as InFlight; // none is forgotten; an undefined one is none
+  return { ...flight, stage: nextStage(flight.stage, event) };
 }
 
 function keep(turn: ServerTurn, flight: InFlight): void {

@@ -21,9 +21,7 @@ export function begun(
   given: Pick<ClientOperation, 'number' | 'label' | 'to'>,
 ): ClientOperation {
   return {
-    number: given.number,
-    label: given.label,
-    to: given.to,
+    ...given,
     operation: null,
     sentAt: event.at,
     deadline: null,

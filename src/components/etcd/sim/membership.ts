@@ -100,8 +100,7 @@ export function stamped(member: MemberState, message: Message): Stamped {
   const { identity } = member.disk;
   if (identity === null || (cluster.isAsFounded && isItself(member))) return message;
   const to = recordOf(cluster, message.to)?.id ?? '';
-  // The spread comes last: a new field behind one costs several times as much.
-  return { ids: { cluster: identity.cluster, from: identity.member, to }, ...message };
+  return { ...message, ids: { cluster: identity.cluster, from: identity.member, to } };
 }
 
 export function isReconfiguring(request: LocalRequest): request is MemberRequest {

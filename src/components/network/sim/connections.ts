@@ -203,7 +203,7 @@ function put(turn: Turn, message: Routed): boolean {
       ? { fate: 'arrives', after: latency }
       : { fate: 'dropped', after: Math.ceil(latency / 2), reason: lost };
   const causes = mergeCauses(message.causes, because);
-  turn.postings.push({ now, from, to, body: message.body, causes, delivery });
+  turn.postings.push({ ...message, now, causes, delivery });
   return lost !== null;
 }
 

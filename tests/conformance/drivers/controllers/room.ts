@@ -342,16 +342,12 @@ export class Room {
   }
 }
 
-/** All that has happened is asked for again and again. */
-const parsed = new WeakMap<Change['kv'], KubeObject>();
-
 function happeningOf({ type, kv }: Change, before: KubeObject | undefined): Happening | null {
   const kind = KINDS.find(({ prefix }) => kv.key.startsWith(prefix));
   if (kind === undefined || NOBODYS.has(kind.kind)) return null;
   if (type === 'DELETE')
     return before === undefined ? null : { what: 'remove', ref: refOf(before), object: before };
-  const object = parsed.get(kv) ?? (JSON.parse(kv.value) as KubeObject);
-  parsed.set(kv, object);
+  const object = JSON.parse(kv.value) as KubeObject;
   const isMarked =
     object.metadata.deletionTimestamp !== undefined &&
     before?.metadata.deletionTimestamp === undefined;

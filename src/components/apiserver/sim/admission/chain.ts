@@ -79,8 +79,8 @@ function ask(turn: ServerTurn, from: InFlight, phase: Phase, shown: Shown): Admi
   const { paused } = from;
   let flight = paused === null ? from : { ...from, paused: null, heard: undefined };
   let { at, object, memos, round } = paused ?? { ...START, object: shown.object };
-  const asked = attributesOf(turn, flight, { object, before: shown.before });
-  const { operation, kind, subresource } = asked;
+  let attributes = attributesOf(turn, flight, { object, before: shown.before });
+  const { operation, kind, subresource } = attributes;
   const write = `${operation} ${qualified(kind)}${subresource && `/${subresource}`}` as const;
   const plugins = pluginsFor(turn.state, phase, write);
   let heard = paused === null ? undefined : from.heard;
@@ -89,23 +89,8 @@ function ask(turn: ServerTurn, from: InFlight, phase: Phase, shown: Shown): Admi
     const plugin = plugins[at];
     if (plugin === undefined) return { flight, object };
     const { name } = plugin;
-    // Field by field: a spread for each plugin costs more than most plugins do.
-    const attributes: Attributes = {
-      turn,
-      flight,
-      kind,
-      operation,
-      subresource,
-      namespace: asked.namespace,
-      name: asked.name,
-      user: asked.user,
-      isDryRun: asked.isDryRun,
-      object,
-      before: asked.before,
-      isReinvoked: round === 'second',
-      memo: memos[name],
-      heard,
-    };
+    const isReinvoked = round === 'second';
+    attributes = { ...attributes, flight, object, memo: memos[name], heard, isReinvoked };
     heard = undefined;
     const decision = plugin[phase]?.(attributes) ?? ALLOWED;
     if (decision === ALLOWED) continue;
