@@ -1,3 +1,5 @@
+import { josa } from 'es-hangul';
+
 /**
  * Korean particles after names and numbers that are written in Latin script: what counts is how they
  * are read aloud. e1 is read 이일, so it takes 이, 을, 은, 으로 → 로.
@@ -35,18 +37,18 @@ const letters: Readonly<Record<string, string>> = {
   z: '제트',
 };
 
-/** Pairs as narrations write them: the form after a final consonant, and the one after a vowel. */
+/** Pairs as narrations write them, with the spelling that es-hangul knows. */
 const pairs = {
-  '이/가': ['이', '가'],
-  '을/를': ['을', '를'],
-  '은/는': ['은', '는'],
-  '와/과': ['과', '와'],
-  '과/와': ['과', '와'],
-  '으로/로': ['으로', '로'],
-  '이나/나': ['이나', '나'],
-  '이랑/랑': ['이랑', '랑'],
-  '이에요/예요': ['이에요', '예요'],
-  '이라/라': ['이라', '라'],
+  '이/가': '이/가',
+  '을/를': '을/를',
+  '은/는': '은/는',
+  '와/과': '와/과',
+  '과/와': '와/과',
+  '으로/로': '으로/로',
+  '이나/나': '이나/나',
+  '이랑/랑': '이랑/랑',
+  '이에요/예요': '이에요/예요',
+  '이라/라': '이라/라',
 } as const;
 export type Particle = keyof typeof pairs;
 
@@ -54,19 +56,9 @@ export function isParticle(text: string): text is Particle {
   return Object.hasOwn(pairs, text);
 }
 
-/** Unicode orders the syllables so that their 28 endings take turns: the first is none, the ninth ㄹ. */
-const SYLLABLES = { first: 0xac00, last: 0xd7a3, endings: 28, rieul: 8 };
-
-/**
- * The particle alone, for a word as it is read. A test holds it to es-hangul's `josa`, which would bring all the
- * library's tables into every first visit, once for the page and once for the worker.
- */
+/** The particle alone, for a word as it is read. */
 export function particleAfter(reading: string, particle: Particle): string {
-  const { first, last, endings, rieul } = SYLLABLES;
-  const code = reading.charCodeAt(reading.length - 1);
-  const ending = code >= first && code <= last ? (code - first) % endings : 0;
-  const isOpen = ending === 0 || (ending === rieul && particle === '으로/로');
-  return pairs[particle][isOpen ? 1 : 0];
+  return josa.pick(reading, pairs[particle]);
 }
 
 /** How a word ends when read aloud. Hangul reads as written; a digit and a letter by their names. */

@@ -1,6 +1,5 @@
-import { josa } from 'es-hangul';
 import { describe, expect, it } from 'vitest';
-import { type Particle, particleAfter, readingOf } from '../../src/components/korean';
+import { particleAfter, readingOf } from '../../src/components/korean';
 import type { LessonStep } from '../../src/scenario/types';
 import {
   chooseVariant,
@@ -85,15 +84,6 @@ describe('Korean particles', () => {
   it('knows that ㄹ takes 로', () => {
     expect(particleAfter(readingOf('e1'), '으로/로')).toBe('로');
     expect(particleAfter(readingOf('e3'), '으로/로')).toBe('으로');
-  });
-
-  it('agrees with es-hangul after every syllable, and after what is none', () => {
-    const syllables = Array.from({ length: 11_174 }, (_, i) => String.fromCharCode(0xabff + i));
-    const pairs = '이/가 을/를 은/는 와/과 으로/로 이나/나 이랑/랑 이에요/예요 이라/라'.split(' ');
-    for (const pair of pairs as Exclude<Particle, '과/와'>[])
-      expect(
-        [...syllables, ')'].filter((one) => particleAfter(one, pair) !== josa.pick(one, pair)),
-      ).toEqual([]);
   });
 
   it('reads letters by their names and Hangul as written', () => {
