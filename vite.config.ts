@@ -2,7 +2,6 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { lostLinks } from './scripts/viteLostLinks.ts';
 import { scenarios } from './scripts/viteScenarios.ts';
-import { verbsWithoutOffers } from './scripts/viteVerbs.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
 const POLICY = [
@@ -157,7 +156,6 @@ export default defineConfig({
   plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage()],
   worker: {
     format: 'es',
-    plugins: () => [verbsWithoutOffers()],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },

@@ -9,8 +9,7 @@ import { limit, name } from './values';
 /**
  * One verb is one record: whom it is for, its fields with their way into links and back, what it makes the
  * entities hear, its words, and when it is offered. Toolbar, palette, reference, schema, checks, timeline and
- * links read from it. A new one stands in the `verbs.ts` of its component and in that file's list. The worker is
- * built without `about`, `example` and `offers` (`scripts/viteVerbs.ts`).
+ * links read from it. A new one stands in the `verbs.ts` of its component and in that file's list.
  */
 export interface VerbRecord<N extends string, F extends v.ObjectEntries> {
   readonly verb: N;
