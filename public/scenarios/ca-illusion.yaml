@@ -87,8 +87,8 @@ lesson:
       - { type: Response, to: single/c3, first: 1 }
       - { type: Response, to: copies/c3, first: 1 }
     clauses:
-      - en: Both are always right, and everyone gets an answer.
-        ko: 둘 다 언제나 옳고, 모두가 답을 받아요.
+      - en: Both are always right (C), and answer everyone (A).
+        ko: 둘 다 언제나 옳고(C), 모두에게 답해요(A).
         when: { moment: far }
       - en: So they are called “CA”.
         ko: 그래서 “CA”라고들 불러요.
@@ -163,10 +163,10 @@ lesson:
     noteRef: E3
   - stop: { moment: silent, plus: 3ms }
     clauses:
-      - en: "Copies can always be cut apart, so three were never “CA”."
-        ko: "사본끼리는 언제든 끊길 수 있으니 셋은 애초에 “CA”가 아니에요."
-      - en: "Only a single copy is, and only for those who reach it."
-        ko: "사본이 하나일 때만, 그것도 닿는 쪽에만 “CA”예요."
+      - en: "Any link can be cut, so no store on a network is “CA”."
+        ko: "연결은 언제든 끊기니 네트워크 위에 “CA”는 없어요."
+      - en: "Who says it thinks of one machine, and no network."
+        ko: "그 말은 네트워크 없는 머신 한 대의 이야기예요."
     noteRef: E3
 closing:
   takeaway:

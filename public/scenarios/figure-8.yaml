@@ -148,8 +148,8 @@ lesson:
     show: [members, ownTerms, ownTermCommit, entries, clients, titled]
     fly: [{ type: Prop, from: e2 }, { type: App, label: x=1, first: 4 }]
     clauses:
-      - en: "One rule keeps an “ok” from getting lost. It is on."
-        ko: "“ok”를 지키는 규칙을 켜 두었어요."
+      - en: "Is a majority of copies always enough for “ok”?"
+        ko: "사본이 과반수면 늘 “ok”일까요?"
       - en: "Behind a cut only e1 and e2 note x=1, with its term."
         ko: "끊겨서 e1과 e2만 x=1을 임기와 함께 적어요."
         when: { moment: stored }
@@ -177,10 +177,10 @@ lesson:
   - stop: { moment: copied }
     fly: [{ type: App, from: e1, to: e3, label: x=1, first: 1 }]
     clauses:
-      - en: "We move the cut again. e1 leads,"
-        ko: "끊는 곳을 또 옮겨요. e1이 이끌고,"
+      - en: "We move the cut, and e1 returns to lead:"
+        ko: "끊는 곳을 옮겨요. 돌아온 e1이 이끌고,"
         when: { moment: leads-c }
-      - en: "and now three of five have x=1."
+      - en: "now three of five have x=1."
         ko: "셋이 x=1을 가져요."
         when: { moment: copied }
     noteRef: E5
@@ -221,7 +221,7 @@ lesson:
       kind: choice
       at: members
       question:
-        en: None votes for a log that ends in an older term than its own. Who wins?
+        en: One votes only for a log that ends at least as new as one’s own. Who wins?
         ko: 마지막 항목이 자기보다 낡으면 안 뽑아요. 누가 이길까요?
       reveal: { moment: leads-d }
       options:

@@ -162,8 +162,8 @@ lesson:
       - en: "The link is back, and x goes on rising."
         ko: "다시 이어졌고, x는 계속 올라가요."
         when: { moment: heal }
-      - en: "Below, the stand-in hands over what it has kept."
-        ko: "아래에서는 대신 받은 머신이 맡아 둔 값을 넘겨요."
+      - en: "Below, the stand-in has handed its x to the owners."
+        ko: "아래에서는 대신 받은 머신이 주인에게 x를 넘겼어요."
         when: { moment: handed }
     noteRef: E3
 closing:

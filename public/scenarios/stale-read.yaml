@@ -174,8 +174,8 @@ closing:
     ko: 끊긴 멤버가 줄 수 있는 것은 오래된 답이거나 무응답이에요.
   note: E2
   card:
-    en: etcd calls a strict read linearizable, a local one serializable. Strict is its default.
-    ko: etcd는 엄격한 읽기를 linearizable, 로컬 읽기를 serializable이라고 불러요. 기본은 엄격한 읽기예요.
+    en: "Each read chooses: C if strict (linearizable, the default), A if local (serializable)."
+    ko: 읽을 때마다 골라요. 엄격한 읽기(linearizable, 기본)는 C, 로컬 읽기(serializable)는 A예요.
   challenge:
     en: Ask strictly again, and heal the network while the reader waits. What does it hear?
     ko: 엄격한 읽기로 다시 묻고, 기다리는 동안 네트워크를 이어 보세요. 어떤 답이 올까요?

@@ -4,14 +4,8 @@ import { differences } from '../../src/app/acting/differences';
 import { linkOf } from '../../src/app/sharing/address';
 import { entriesOf, matching } from '../../src/app/shell/entries';
 import { type Entry, type Hands, search } from '../../src/app/shell/entry';
-import {
-  capOf,
-  capsOf,
-  commandFor,
-  groupedRows,
-  isPrinting,
-  keyRows,
-} from '../../src/app/shell/keymap';
+import { capOf, capsOf, groupedRows, isPrinting } from '../../src/app/shell/keyCaps';
+import { commandFor, keyRows } from '../../src/app/shell/keymap';
 import { currentBranch } from '../../src/store/branches';
 import { namedPanels } from '../../src/store/shownPanels';
 import { select } from '../../src/store/store';

@@ -2,15 +2,8 @@ import './keys.css';
 import { changeView } from '../../store/store';
 import type { Lang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import {
-  everywhereRows,
-  groupedRows,
-  isPrinting,
-  type KeyGroup,
-  type KeyRow,
-  type KeyText,
-  lessonRows,
-} from './keymap';
+import { groupedRows, isPrinting, type KeyGroup } from './keyCaps';
+import { everywhereRows, type KeyRow, type KeyText, lessonRows } from './keymap';
 import { Modal } from './Modal';
 
 /** The list of keys, printed from the map that the keyboard obeys. */
