@@ -87,8 +87,8 @@ lesson:
       - { type: Response, to: single/c3, first: 1 }
       - { type: Response, to: copies/c3, first: 1 }
     clauses:
-      - en: Both are always right, and everyone gets an answer.
-        ko: 둘 다 언제나 옳고, 모두가 답을 받아요.
+      - en: Both are always right (C), and answer everyone (A).
+        ko: 둘 다 언제나 옳고(C), 모두에게 답해요(A).
         when: { moment: far }
       - en: So they are called “CA”.
         ko: 그래서 “CA”라고들 불러요.
@@ -142,8 +142,8 @@ lesson:
       - en: The question never reaches n3, so the write is refused.
         ko: n3에 물을 수 없으니 쓰기는 거절돼요.
         when: { moment: refused }
-      - en: Beside n3 nobody answers.
-        ko: n3 쪽에는 답이 없어요.
+      - en: "The writer at n3 gets no answer."
+        ko: "n3에서 쓰는 쪽은 답을 못 받아요."
         when: { moment: silent }
     noteRef: E2
   - stop: { moment: silent, plus: 1ms }
@@ -160,6 +160,13 @@ lesson:
         ko: 둘 다 옳지만, 어느 쪽도 모두에게 답하지는 못해요.
       - en: Under a cut, “CA” turns out to be CP.
         ko: 끊기고 보니 “CA”는 CP였어요.
+    noteRef: E3
+  - stop: { moment: silent, plus: 3ms }
+    clauses:
+      - en: "Any link can be cut, so no store on a network is “CA”."
+        ko: "연결은 언제든 끊기니 네트워크 위에 “CA”는 없어요."
+      - en: "Who says it thinks of one machine, and no network."
+        ko: "그 말은 네트워크 없는 머신 한 대의 이야기예요."
     noteRef: E3
 closing:
   takeaway:
