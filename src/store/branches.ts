@@ -246,3 +246,8 @@ export function redo(branches: Branches, cursor: Cursor): Move | null {
     },
   };
 }
+
+/** The run itself, and beside that the newest branch; undefined = there is no other one. */
+export function branchToCompare({ list, current }: Forest): Branch | undefined {
+  return current === original.name ? list.findLast(({ name }) => name !== current) : list[0];
+}

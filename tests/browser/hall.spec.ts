@@ -33,3 +33,20 @@ test.describe('on a phone held sideways', () => {
     await expect(page.locator('.next-lesson a')).toHaveText(next);
   });
 });
+
+test('"What if it stops now?" shows both futures, and E leads back to the step', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/minority-leader?step=5&theme=projector&lang=en');
+  await page.locator('[data-entity="etcd/e4"] .body').click({ force: true });
+  await page.getByRole('button', { name: 'What if it stops now?' }).click();
+  await expect(page.locator('[data-panel="raft"][data-side="other"]')).toBeInViewport({
+    ratio: 0.99,
+  });
+  await expect(page.locator('.caption')).toContainText('stop e4');
+  await expect(page.locator('.inspector')).toHaveCount(0);
+  await page.keyboard.press('e');
+  await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
+});

@@ -1,6 +1,6 @@
 import './branches.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { type Branch, currentBranch, LABEL_MAX } from '../../store/branches';
+import { type Branch, branchToCompare, currentBranch, LABEL_MAX } from '../../store/branches';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useToolbar } from '../../ui/useToolbar';
 import { buttonsOf, byLetter, deedWords, texts, titleOf, wordsOf } from './branchTexts';
@@ -17,7 +17,7 @@ export default function BranchBar() {
   const words = texts[lang];
   const { list, past, future } = branches;
   const current = currentBranch(branches);
-  const other = list.findLast(({ name }) => name !== current.name);
+  const other = branchToCompare(branches);
   const [last, next] = [past.at(-1), future.at(-1)];
   const gaveWay = last?.deed.kind === 'act' ? last.deed.gaveWay : null;
   return (

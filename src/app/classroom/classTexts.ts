@@ -54,7 +54,7 @@ const en = {
     connected: 'Connected.',
     lost: 'No connection to the broker. Trying again…',
     refused: 'The broker refuses: its address needs the right name and password.',
-    silent: 'The presenter is not connected. Waiting…',
+    silent: 'Nothing comes from the presenter. Waiting…',
     over: 'The class is over.',
   },
 
@@ -125,7 +125,7 @@ const ko: typeof en = {
     connected: '연결됐어요.',
     lost: '브로커에 연결되지 않아요. 다시 시도해요…',
     refused: '브로커가 거절해요. 주소에 맞는 이름과 비밀번호가 필요해요.',
-    silent: '발표자가 연결되어 있지 않아요. 기다리고 있어요…',
+    silent: '발표자에게서 소식이 없어요. 기다리고 있어요…',
     over: '수업이 끝났어요.',
   },
 

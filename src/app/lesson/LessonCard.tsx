@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
 import type { Values } from '../../components/explanation';
 import type { Size } from '../../components/panel';
 import type { Queries } from '../../player/types';
+import { obstacleToActing } from '../../store/acting';
 import { askedOf, clientOf, membersOf } from '../../store/selectors';
 import { select } from '../../store/store';
 import { useAnswer } from '../../ui/asking';
@@ -21,7 +22,7 @@ interface Props {
 
 /** Why a thing is as it is: one reason, and the way to everything else that is known of it. */
 export default function LessonCard({ selection, stage, size }: Props) {
-  const { store, session } = useOrrery();
+  const { store, session, box } = useOrrery();
   const { screening, moves } = useWatching();
   const lang = useOrreryState(({ view }) => view.lang);
   const titles = useOrreryState(({ run }) => run?.input.scenario.titles);
@@ -72,6 +73,22 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const label = stage.current
     ?.querySelector(`[data-entity="${selection}"]`)
     ?.getAttribute('aria-label');
+  const canAct = useOrreryState((state) => obstacleToActing(state) === 'none');
+  const running = useOrreryState(
+    ({ instant }) =>
+      membersOf(instant.objects).find(({ id, status }) => id === selection && status === 'running')
+        ?.name,
+  );
+  // A draft's lesson in its box has no Explore to go to.
+  const stoppable = canAct && box === undefined ? (running ?? null) : null;
+  /** What a class asks most: both futures stand side by side, and E leads back. */
+  async function whatIf(target: string): Promise<void> {
+    moves.explore(selection);
+    await session.settled();
+    await session.act([{ do: 'crash', target, signal: 'KILL' }]);
+    await session.compareWith('A');
+    if (!store.getState().view.reducedMotion) session.play();
+  }
   if (answer === undefined) return null;
   const words = texts[lang];
   const why = whyTexts[lang];
@@ -130,6 +147,11 @@ export default function LessonCard({ selection, stage, size }: Props) {
           </p>
         )}
         <p className="ways">
+          {stoppable !== null && (
+            <button type="button" className="link" onClick={() => void whatIf(stoppable)}>
+              {words.whatIf}
+            </button>
+          )}
           {/* A line, a zone or an empty place has no inside. */}
           {selection.includes('/') && !selection.startsWith('zone/') && (
             <button type="button" className="link" onClick={() => moves.explore(selection)}>

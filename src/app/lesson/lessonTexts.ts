@@ -32,6 +32,7 @@ interface LessonTexts {
   readonly yourGuess: string;
   readonly soItIs: string;
   readonly inside: (name: string) => string;
+  readonly whatIf: string;
   readonly closeCard: string;
   /** Above a line of the study note, and above what the lesson says to it. */
   readonly note: string;
@@ -84,6 +85,7 @@ const en: LessonTexts = {
   yourGuess: 'your guess',
   soItIs: 'so it is',
   inside: (name) => `Look inside ${name}`,
+  whatIf: 'What if it stops now?',
   closeCard: 'Close',
   note: 'From a learner’s study note',
   adds: 'Good to know',
@@ -134,6 +136,7 @@ const ko: LessonTexts = {
   yourGuess: '내 예측',
   soItIs: '실제 결과',
   inside: (name) => `${name} 안을 들여다보기`,
+  whatIf: '지금 멈추면 어떻게 될까요?',
   closeCard: '닫기',
   note: '어느 학습자의 공부 노트에서',
   adds: '알아 두기',

@@ -196,8 +196,10 @@ export function createBranching({ store, query, seen, pause, play, idle, show }:
     },
     compareWith: (name) =>
       inTurn(async () => {
-        if (name === null) store.setState({ beside: null });
-        else await compare(name, null);
+        if (name === null) return store.setState({ beside: null });
+        // The inspector's sheet would lie on one of the two.
+        store.setState(({ view }) => ({ view: { ...view, inspectorOpen: null } }));
+        await compare(name, null);
       }),
     async followBeside() {
       const { beside, instant } = store.getState();

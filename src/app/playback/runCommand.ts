@@ -1,4 +1,5 @@
 import { nextRate } from '../../player/pace';
+import { branchToCompare } from '../../store/branches';
 import { toggleBookmark } from '../../store/marks';
 import { changeView, type Store, select } from '../../store/store';
 import { togglePresenting, type View } from '../../store/view';
@@ -59,7 +60,7 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
   marks: changing(({ marksOpen }) => ({ marksOpen: !marksOpen })),
   split: ({ store, session }) => {
     const { branches, beside } = store.getState();
-    const other = branches.list.findLast(({ name }) => name !== branches.current);
+    const other = branchToCompare(branches);
     // With a single branch the row of branches says how to get another one.
     if (other === undefined)
       changeView(store, { branchesOpen: !store.getState().view.branchesOpen });

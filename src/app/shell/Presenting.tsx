@@ -24,19 +24,24 @@ export default function Presenting() {
     const { keyboard } = navigator as KeyboardLock;
     function onScreen(): void {
       const { view } = store.getState();
-      // A window that opens, such as the speaker view, takes the full screen away as well.
-      if (document.fullscreenElement === null && view.presenting !== null && document.hasFocus())
-        changeView(store, togglePresenting(view));
+      if (document.fullscreenElement !== null || view.presenting === null) return;
+      // The speaker view takes the full screen away as it opens; the next click on the wall brings it back.
+      if (view.classroom === null) changeView(store, togglePresenting(view));
+      else window.addEventListener('click', fill, { once: true });
     }
     kept('presenting', store.getState().view.presenting);
     document.addEventListener('fullscreenchange', onScreen);
     // A frame may not be allowed to, and an iPhone cannot: there it is presented in the window.
-    document.documentElement
-      .requestFullscreen?.()
-      .then(() => keyboard?.lock(['Escape']))
-      .catch(() => undefined);
+    function fill(): void {
+      document.documentElement
+        .requestFullscreen?.()
+        .then(() => keyboard?.lock(['Escape']))
+        .catch(() => undefined);
+    }
+    fill();
     return () => {
       document.removeEventListener('fullscreenchange', onScreen);
+      window.removeEventListener('click', fill);
       kept('presenting', null);
       keyboard?.unlock();
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);

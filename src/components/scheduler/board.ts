@@ -1,6 +1,7 @@
 import type { Micros } from '../../kernel/types';
 import { keyOf } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
+import { microTime } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod } from '../../kube/types';
 import { storedObjects } from '../apiserver/objects';
 import type { Moment } from '../contract';
@@ -263,7 +264,7 @@ export function sheets(moment: Moment, _: object) {
     events: objects
       .filter((one): one is KubeEvent => one.kind === 'Event')
       .map((event) => ({
-        time: (event.eventTime ?? event.firstTimestamp ?? '').slice(0, 19).replace('T', ' '),
+        time: firstSeen(event),
         from: event.source.component ?? event.reportingComponent,
         object: `${event.involvedObject.kind?.toLowerCase()}/${event.involvedObject.name}`,
         type: event.type,
@@ -329,6 +330,16 @@ function onCase<T>(moment: Moment, { pod: key, event }: About, view: (found: Cas
   const { nodeName: home = '', ...spec } = stored.spec;
   const snapshot = snapshotFrom(objects.filter((one) => one !== stored));
   return view({ scheduler, pod: { ...stored, spec }, snapshot, home });
+}
+
+/** `2026-01-01 09:00:05.120`. Most events have their time in whole seconds, but the nanoseconds in their names. */
+function firstSeen({ metadata, eventTime, firstTimestamp }: KubeEvent): string {
+  const nanos = /\.([\da-f]{16})$/.exec(metadata.name)?.[1];
+  const time =
+    nanos === undefined
+      ? (eventTime ?? firstTimestamp ?? '')
+      : microTime(0, Number(BigInt(`0x${nanos}`) / 1_000n));
+  return time.replace('T', ' ').replace('Z', '').slice(0, 23);
 }
 
 function storedAt({ world }: Moment): readonly KubeObject[] {
