@@ -45,7 +45,7 @@ test('"What if it stops now?" shows both futures, and E leads back to the step',
   await expect(page.locator('[data-panel="raft"][data-side="other"]')).toBeInViewport({
     ratio: 0.99,
   });
-  await expect(page.locator('.caption')).toContainText('stop e4');
+  await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();
   await expect(page.locator('.inspector')).toHaveCount(0);
   await page.keyboard.press('e');
   await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
