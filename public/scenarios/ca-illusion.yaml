@@ -165,7 +165,7 @@ lesson:
     clauses:
       - en: "Any link can be cut, so no store on a network is “CA”."
         ko: "연결은 언제든 끊기니 네트워크 위에 “CA”는 없어요."
-      - en: "Who says it thinks of one machine, and no network."
+      - en: "The name fits only one machine without a network."
         ko: "그 말은 네트워크 없는 머신 한 대의 이야기예요."
     noteRef: E3
 closing:

@@ -255,7 +255,9 @@ function useHanging(
       const next = hang({ ...latest.current, target, isThing, others, things, heights, gap });
       const stays = isAnswered && !isLoose.current;
       isLoose.current = at !== '' && target === null;
-      setPlace((before) => (stays && before !== null ? stayed(before, next) : next));
+      // A reason makes the list longer.
+      const lowest = latest.current.stage.height - heights.reduce((sum, one) => sum + one + gap, 0);
+      setPlace((before) => (stays && before !== null ? stayed(before, next, lowest) : next));
     }
     look();
     return () => cancelAnimationFrame(frame);
@@ -264,9 +266,9 @@ function useHanging(
 }
 
 /** The picture has more to show once it has answered: the options keep out of its way where they were. */
-function stayed(before: Hanging, next: Hanging): Hanging {
+function stayed(before: Hanging, next: Hanging, lowest: number): Hanging {
   const isSame = before.left === next.left && before.top === next.top;
-  return isSame ? next : { ...before, lines: [] };
+  return isSame ? next : { ...before, top: Math.max(0, Math.min(before.top, lowest)), lines: [] };
 }
 
 /** An entity or a layer of the figure, as it lies on the stage; null = it is not there. */

@@ -111,7 +111,7 @@ export function stretches(
   timeline: TimelineView,
   end: number,
   rowsMax: number,
-  /** Where no picture shows the letters of the sides, they would be taken for those of branches. */
+  /** Beside branches, or where no picture shows them, the letters of the sides would be taken for those of branches. */
   isByMember = false,
 ): readonly Stretch[] {
   const { start, bands } = timeline;

@@ -78,7 +78,7 @@ export function layout(input: LayoutInput): Layout {
     timeline,
     frontier,
     variant === 'projector' ? 2 : rowsMax,
-    used.includes('controllers'),
+    used.includes('controllers') || (input.ghosts ?? []).length > 0,
   );
   const frame = frameOf(variant, used, rowsOf(led), ghosts.length);
   const folds = foldsOf(axis, plotWidth);
