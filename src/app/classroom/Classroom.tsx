@@ -121,7 +121,7 @@ function Follower({ room }: { readonly room: Room }) {
     return (
       <Modal
         key={String(isAllowed)}
-        className="class-dialog waiting"
+        className="class-dialog waiting whole-screen"
         label={words.join}
         onClose={leave}
       >

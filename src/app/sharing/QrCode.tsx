@@ -31,7 +31,12 @@ export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
     event.currentTarget.close();
   }
   return (
-    <Modal className="qr-screen" labelledBy="qr-line" onClose={onClose} onKeyDown={onKeyDown}>
+    <Modal
+      className="qr-screen whole-screen"
+      labelledBy="qr-line"
+      onClose={onClose}
+      onKeyDown={onKeyDown}
+    >
       {(close) => (
         <>
           {url.length > QR_MAX ? (
