@@ -148,8 +148,8 @@ lesson:
     show: [members, ownTerms, ownTermCommit, entries, clients, titled]
     fly: [{ type: Prop, from: e2 }, { type: App, label: x=1, first: 4 }]
     clauses:
-      - en: "Is a majority of copies always enough for “ok”?"
-        ko: "사본이 과반수면 늘 “ok”일까요?"
+      - en: "Raft has a rule for when to say “ok”. It is on."
+        ko: "언제 “ok”할지 정하는 규칙을 켰어요."
       - en: "Behind a cut only e1 and e2 note x=1, with its term."
         ko: "끊겨서 e1과 e2만 x=1을 임기와 함께 적어요."
         when: { moment: stored }

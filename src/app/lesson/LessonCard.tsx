@@ -86,6 +86,8 @@ export default function LessonCard({ selection, stage, size }: Props) {
     moves.explore(selection);
     await session.settled();
     await session.act([{ do: 'crash', target, signal: 'KILL' }]);
+    // Its card would else open again on the way back.
+    select(store, null);
     await session.compareWith('A');
     if (!store.getState().view.reducedMotion) session.play();
   }

@@ -26,8 +26,10 @@ export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
     const command = lessonCommandFor(event) ?? anywhereCommandFor(event);
-    if (command !== 'qr' && command !== 'next' && command !== 'back') return;
-    event.preventDefault();
+    // These go on to the page, which hears keys again once the dialog is closed.
+    const isOfPage = command === 'present' || command === 'speaker';
+    if (!isOfPage && command !== 'qr' && command !== 'next' && command !== 'back') return;
+    if (!isOfPage) event.preventDefault();
     event.currentTarget.close();
   }
   return (

@@ -8,6 +8,8 @@ import { type Finder, lessonCommandFor, useKeyboard } from './keymap';
 
 /** Milliseconds that the pointer rests before it and the buttons go. */
 const IDLE = 2_000;
+/** A browser gives the full screen only in answer to one of these. */
+const TOUCHES = ['click', 'keyup'];
 
 /** Where a browser has it, Escape closes what is open before it leaves the full screen. */
 interface KeyboardLock {
@@ -25,23 +27,32 @@ export default function Presenting() {
     function onScreen(): void {
       const { view } = store.getState();
       if (document.fullscreenElement !== null || view.presenting === null) return;
-      // The speaker view takes the full screen away as it opens; the next click on the wall brings it back.
+      // The speaker view takes the full screen away as it opens; the next click or key on the wall brings it back.
       if (view.classroom === null) changeView(store, togglePresenting(view));
-      else window.addEventListener('click', fill, { once: true });
+      else awaitTouch();
     }
     kept('presenting', store.getState().view.presenting);
     document.addEventListener('fullscreenchange', onScreen);
     // A frame may not be allowed to, and an iPhone cannot: there it is presented in the window.
+    function awaitTouch(): void {
+      for (const name of TOUCHES) window.addEventListener(name, fill);
+    }
+    function forget(): void {
+      for (const name of TOUCHES) window.removeEventListener(name, fill);
+    }
     function fill(): void {
+      forget();
       document.documentElement
         .requestFullscreen?.()
         .then(() => keyboard?.lock(['Escape']))
         .catch(() => undefined);
     }
-    fill();
+    // After a reload nobody has touched the page yet.
+    if (navigator.userActivation?.isActive === false) awaitTouch();
+    else fill();
     return () => {
       document.removeEventListener('fullscreenchange', onScreen);
-      window.removeEventListener('click', fill);
+      forget();
       kept('presenting', null);
       keyboard?.unlock();
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
