@@ -1,22 +1,13 @@
 import './speaker.css';
-import {
-  type MouseEvent,
-  type RefObject,
-  useCallback,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { figureOf } from '../../components/panels';
 import { changeView } from '../../store/store';
-import { otherLang } from '../../store/view';
 import { chooseVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
 import { Controls } from '../lesson/Controls';
-import { useFilms, useNextLesson } from '../lesson/LessonPage';
+import { useFilms, useLessonKeys, useNextLesson } from '../lesson/LessonPage';
 import { texts as lessonTexts } from '../lesson/lessonTexts';
 import { Picture } from '../lesson/Picture';
 import { sharesOf } from '../lesson/room';
@@ -25,7 +16,6 @@ import { createScreening } from '../lesson/screening';
 import { useAsked, useScreen, useWatching, WatchingContext } from '../lesson/watching';
 import { backToLesson } from '../playback/depth';
 import { browserClock } from '../playback/drawingLoop';
-import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { pageWith, type Room } from './audience';
 import { useClassWords } from './classTexts';
 import { kept } from './role';
@@ -163,31 +153,7 @@ function InLesson({ room, frame }: Framed) {
 
 /** The lesson's own; digits count hands here instead. */
 function Keys() {
-  const { store } = useOrrery();
-  const { moves, screening } = useWatching();
-  const run = useCallback(
-    (command: LessonCommand) => {
-      const doings: Partial<Record<LessonCommand, () => void>> = {
-        next: moves.next,
-        back: moves.back,
-        again: screening.again,
-        toggle: screening.toggle,
-        explore: moves.explore,
-        language: () => changeView(store, { lang: otherLang(store.getState().view.lang) }),
-        black() {
-          screening.pause();
-          changeView(store, { isBlack: true });
-        },
-      };
-      doings[command]?.();
-    },
-    [moves, screening, store],
-  );
-  useKeyboard(
-    lessonCommandFor,
-    run,
-    useOrreryState(({ view }) => view.letterKeys),
-  );
+  useLessonKeys();
   return null;
 }
 

@@ -1,5 +1,13 @@
 import './lessonPage.css';
-import { type MouseEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type MouseEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { figureOf } from '../../components/panels';
 import { formatLink } from '../../link/link';
 import { nameOfSelection } from '../../store/selection';
@@ -96,10 +104,8 @@ function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
 }
 
 function Frame({ next }: { readonly next: CatalogueEntry | null }) {
-  const { store, box } = useOrrery();
-  const { screening, moves } = useWatching();
+  const { box } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const letterKeys = useOrreryState(({ view }) => view.letterKeys);
   const isLed = useOrreryState(({ view }) => view.isLed);
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const selection = useOrreryState((state) => nameOfSelection(state.selection));
@@ -117,35 +123,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   }, [size, asks, isEnd, isWall]);
   const words = texts[lang];
 
-  const run = useCallback(
-    (command: LessonCommand) => {
-      switch (command) {
-        case 'next':
-          return moves.next();
-        case 'back':
-          return moves.back();
-        case 'again':
-          return screening.again();
-        case 'toggle':
-          return screening.toggle();
-        case 'explore':
-          return moves.explore();
-        case 'language':
-          return changeView(store, { lang: otherLang(lang) });
-        case 'black':
-          screening.pause();
-          return changeView(store, { isBlack: true });
-        case 'table':
-          return changeView(store, { tableView: !store.getState().view.tableView });
-        case 'unfold':
-          return press(stage.current, '[data-unfold]', 1);
-        default:
-          return press(stage.current, OPTIONS, Number(command.slice('answer'.length)));
-      }
-    },
-    [moves, screening, store, lang, stage],
-  );
-  useKeyboard(lessonCommandFor, run, letterKeys);
+  useLessonKeys(stage);
 
   /** So that Space never repeats a button, and arrows are the lesson's again. */
   function letGo({ detail, target }: MouseEvent): void {
@@ -191,6 +169,42 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
       {!isLed && <Controls />}
     </div>
   );
+}
+
+/** Without a `stage` there is nothing to answer or to unfold. */
+export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
+  const { store } = useOrrery();
+  const { screening, moves } = useWatching();
+  const letterKeys = useOrreryState(({ view }) => view.letterKeys);
+  const run = useCallback(
+    (command: LessonCommand) => {
+      switch (command) {
+        case 'next':
+          return moves.next();
+        case 'back':
+          return moves.back();
+        case 'again':
+          return screening.again();
+        case 'toggle':
+          return screening.toggle();
+        case 'explore':
+          return moves.explore();
+        case 'language':
+          return changeView(store, { lang: otherLang(store.getState().view.lang) });
+        case 'black':
+          screening.pause();
+          return changeView(store, { isBlack: true });
+        case 'table':
+          return changeView(store, { tableView: !store.getState().view.tableView });
+        case 'unfold':
+          return press(stage?.current ?? null, '[data-unfold]', 1);
+        default:
+          return press(stage?.current ?? null, OPTIONS, Number(command.slice('answer'.length)));
+      }
+    },
+    [moves, screening, store, stage],
+  );
+  useKeyboard(lessonCommandFor, run, letterKeys);
 }
 
 const OPTIONS = '[data-option]:enabled';
