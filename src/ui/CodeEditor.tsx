@@ -23,6 +23,7 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 
 /** The one file that knows CodeMirror. It is large: import it only from what is fetched later. */
 
@@ -238,7 +239,8 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     }),
     EditorView.updateListener.of(({ docChanged, selectionSet, transactions, state }) => {
       if (transactions.some((one) => one.annotation(fromOutside))) return;
-      if (docChanged) latest.current.onChange(state.doc.toString());
+      // React takes what happens in a shadow root for not urgent: the next key would meet the props of the text before.
+      if (docChanged) flushSync(() => latest.current.onChange(state.doc.toString()));
       if (docChanged || selectionSet)
         latest.current.onCursor?.(state.doc.toString(), state.selection.main.head);
     }),

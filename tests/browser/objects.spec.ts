@@ -101,8 +101,11 @@ test('a manifest is typed with completion, judged at its line, kept when closed,
   await dialog.getByRole('button', { name: 'Undo' }).click();
   await expect(dialog.getByRole('textbox')).not.toContainText('-1');
   await page.keyboard.press('Shift+Home');
-  await page.keyboard.press('Backspace');
-  await page.keyboard.press('Control+Enter');
+  // Two keys with no frame between them, as on a busy machine.
+  await dialog.getByRole('textbox').evaluate((field) => {
+    for (const key of [{ key: 'Backspace' }, { key: 'Enter', ctrlKey: true }])
+      field.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true }));
+  });
   await expect(page.locator('.last-line')).toContainText('deployment.apps/shop created');
 });
 
