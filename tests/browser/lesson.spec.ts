@@ -27,7 +27,7 @@ const SHOWN = [
 
 for (const id of WATCHED)
   for (const { width, height, theme } of SHOWN)
-    for (const lang of isFull || width === 390 ? ['en', 'ko'] : ['en'])
+    for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
       test(`${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`, async ({
         page,
       }) => {

@@ -25,9 +25,10 @@ export const OLDER = scenariosIn('tests/scenario/older');
 
 /** The seeds that must stay good, beside each scenario's own. */
 export const SEEDS = [1, 7, 42];
-/** A laboratory's run is long: every day one of its seeds is run, all of them by `npm run test:full`. */
+/** Runs of a laboratory or of Kubernetes are long: every day their own seed is run, all by `npm run test:full`. */
 export function seedsOf({ seed, cluster }: Scenario): number[] {
-  if (cluster.lab !== null && process.env.ORRERY_FULL !== '1') return [seed];
+  const isLong = cluster.lab !== null || cluster.kube !== null;
+  if (isLong && process.env.ORRERY_FULL !== '1') return [seed];
   return [...new Set([...SEEDS, seed])];
 }
 
