@@ -62,7 +62,7 @@ interface Props {
   /** Marked again whenever it is another list; in between the marks move with the text. */
   readonly problems?: readonly CodeProblem[];
   /** `at` is an offset in `text`. */
-  readonly complete?: (text: string, at: number) => Completions | null;
+  readonly complete?: (text: string, at: number) => Promise<Completions | null>;
   readonly hover?: (text: string, at: number) => Hovered | null;
   /** Shows the difference to this text between the lines. */
   readonly original?: string | undefined;
@@ -207,8 +207,8 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     autocompletion({
       icons: false,
       override: [
-        ({ state, pos, explicit }) => {
-          const found = latest.current.complete?.(state.doc.toString(), pos) ?? null;
+        async ({ state, pos, explicit }) => {
+          const found = (await latest.current.complete?.(state.doc.toString(), pos)) ?? null;
           // Unasked and with nothing typed, a list would take Enter away.
           return found !== null && (explicit || found.from < pos) ? found : null;
         },

@@ -334,7 +334,10 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
             onChange(drafts.map((one) => (one === draft ? { ...one, text, isTyped: true } : one)))
           }
           onSubmit={() => setSent(drafts)}
-          complete={(text, at) => (table ? completionsAt(table, text, at) : null)}
+          // Whoever types before the table has come is answered when it is there.
+          complete={async (text, at) =>
+            completionsAt(table ?? (await session.query('fieldTable', {})), text, at)
+          }
           hover={(text, at) => (table ? hoverAt(table, text, at) : null)}
         />
         <section className="bench-verdict" aria-busy={progress !== null}>
