@@ -174,23 +174,30 @@ lesson:
         ko: 다른 controller-manager는 {manager} 만에 리스를 얻어요.
         when: { moment: managed }
     noteRef: C4
+  - stop: { moment: managed, plus: 1us }
+    show: [parts, pods, clock, beliefs, doubt]
+    clauses:
+      - en: Under each pod you now see its status in etcd.
+        ko: 파드마다 etcd에 적힌 상태를 붙였어요.
+      - en: "“?” means that no news comes from it."
+        ko: “?”는 소식이 끊겼다는 뜻이에요.
+    noteRef: C3
   - stop: 60s
     lasts: 3s
-    show: [parts, pods, clock, beliefs, doubt]
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: Pods now show their status in etcd. “?” means out of sight.
-        ko: etcd에 적힌 상태를 붙였어요. “?”는 볼 수 없다는 뜻이에요.
+      - en: The update goes on.
+        ko: 업데이트는 이어져요.
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
             text:
-              en: The update even sends one to zone a, where it stays `Pending`.
-              ko: 업데이트가 존 a로 보낸 파드 하나는 `Pending`에 머물러요.
+              en: "One pod is assigned to zone a, which does not hear of it: `Pending`."
+              ko: 파드 하나는 존 a에 배정되지만, 존 a가 듣지 못해 `Pending`이에요.
           - text:
-              en: The update goes on.
-              ko: 업데이트는 이어져요.
+              en: Its new pods start in zones b and c.
+              ko: 새 파드는 존 b와 c에서 떠요.
     noteRef: C3
   - stop: 144s
     lasts: 3900ms
@@ -229,8 +236,8 @@ lesson:
     clauses:
       - en: "{truth} really run, some of them `Terminating`."
         ko: "`Terminating`인 것까지 실제로는 {truth}개가 돌아요."
-      - en: In zone a no kubelet has heard that its pods should stop.
-        ko: 존 a의 kubelet은 파드를 멈추라는 말을 듣지 못했어요.
+      - en: "Zone a’s kubelets heard no “stop”: each goes on with what it knows."
+        ko: 멈추라는 말을 못 들은 존 a의 kubelet은 아는 대로 계속해요.
         when: 144900ms
     noteRef: C1
   - stop: { moment: cleared }

@@ -27,7 +27,7 @@ cluster:
       - name: always
         preset: cassandra-one
         set: { n: 5 }
-        # What it does is the lesson's first question.
+        # What it does under a cut is the lesson's first question.
         title: { en: Another store, ko: 다른 저장소 }
     # Two clients write x where the majority will be; the others read it, so that whoever reads an old value has not
     # written a new one beside it. What is lost at the end is counted over the elements that five more clients add.
@@ -69,10 +69,10 @@ lesson:
       - { type: Request, from: etcd/c1, first: 1 }
       - { type: Request, from: always/c1, first: 1 }
     clauses:
-      - en: Two stores, each on five machines.
+      - en: Two stores on five machines.
         ko: 저장소가 둘, 머신은 다섯 대씩이에요.
-      - en: Readers ask at both ends.
-        ko: 양쪽 끝에서 값을 읽어요.
+      - en: For a reader, etcd asks a majority. The other store asks one copy.
+        ko: 읽을 때 etcd는 과반수에게, 다른 저장소는 사본 하나에만 물어요.
         when: { moment: both }
     noteRef: E3
   - stop: { moment: changed, plus: 30ms }
@@ -157,11 +157,17 @@ lesson:
       - { type: PUT, from: always/n2, to: always/n4, first: 1 }
       - { type: PUT, from: always/n2, to: always/n5, first: 1 }
     clauses:
-      - en: "Healed, the copies agree."
-        ko: "다시 이어져 사본이 같아졌어요."
+      - en: "Healed, the copies of x agree."
+        ko: "다시 이어져 x의 사본이 같아졌어요."
         when: { moment: alike }
-      - en: "In the AP store both sides also added to a list."
-        ko: "AP 저장소는 양쪽에서 목록에 항목도 더했어요."
+      - en: Each store also holds a list, too long to draw.
+        ko: 저장소에는 목록도 하나 있는데, 길어서 그리지 않았어요.
+    noteRef: E2
+  - stop: { moment: alike, plus: 1us }
+    show: [names, letters]
+    clauses:
+      - en: While cut, both sides of the AP store added to that list.
+        ko: 끊긴 동안 AP 저장소는 양쪽에서 그 목록에 항목을 더했어요.
     noteRef: E2
     ask:
       kind: choice
@@ -193,8 +199,8 @@ lesson:
       lost: { path: lab.always.lost, at: 39s }
       all: { path: lab.always.acknowledged, at: 39s }
     clauses:
-      - en: "{lost} of {all} writes to the list are gone, after an “ok”."
-        ko: "목록에 쓴 값 {all}개 중 {lost}개가 “ok”를 받고도 사라졌어요."
+      - en: "{lost} of {all} additions are gone, after an “ok”."
+        ko: "더한 항목 {all}개 중 {lost}개가 “ok”를 받고도 사라졌어요."
         when: 39s
       - en: etcd lost none.
         ko: etcd는 하나도 잃지 않았어요.

@@ -77,7 +77,7 @@ timeline:
     do: put
     client: web
     member: leader
-    key: /registry/pods/default/web
+    key: /registry/pods/default/pay
     value: Running
 moments:
   # Who leads has it first, the other two in an order of their own.
@@ -90,9 +90,9 @@ moments:
   changed: { when: { commit: { label: port=443 } } }
   agreed: { when: { commit: { label: port=443 }, after: changed } }
   back: { when: { commit: { member: e1, label: port=443 } } }
-  pod-one: { when: { commit: { label: /registry/pods/default/web=Running } } }
-  pod-two: { when: { commit: { label: /registry/pods/default/web=Running }, after: pod-one } }
-  pod-three: { when: { commit: { label: /registry/pods/default/web=Running }, after: pod-two } }
+  pod-one: { when: { commit: { label: /registry/pods/default/pay=Running } } }
+  pod-two: { when: { commit: { label: /registry/pods/default/pay=Running }, after: pod-one } }
+  pod-three: { when: { commit: { label: /registry/pods/default/pay=Running }, after: pod-two } }
 poster: { moment: told }
 expect:
   - { at: { moment: three }, path: etcd.members.e3.keys.port, equals: "80" }
@@ -101,7 +101,7 @@ expect:
   - { at: { moment: both-told }, path: clients.web.last.text, equals: "80" }
   - { at: { moment: both-told }, path: etcd.leaderCount, equals: 0 }
   - { at: { moment: back }, path: etcd.members.e1.keys.port, equals: "443" }
-  - { path: etcd.members.e1.keys./registry/pods/default/web, equals: Running }
+  - { path: etcd.members.e1.keys./registry/pods/default/pay, equals: Running }
   - { path: raft.violations, equals: 0 }
 figure: ring
 lesson:
@@ -205,7 +205,7 @@ lesson:
     stop: { moment: pod-three }
     fly:
       - { type: Request, from: web }
-      - { type: App, label: /registry/pods/default/web=Running }
+      - { type: App, label: /registry/pods/default/pay=Running }
     clauses:
       - en: Kubernetes keeps everything it knows in such keys.
         ko: 쿠버네티스는 아는 것을 모두 이런 키에 둬요.

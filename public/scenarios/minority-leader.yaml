@@ -211,8 +211,8 @@ lesson:
     fly: [{ type: App, label: x=2, to: e1, first: 1 }, { type: App, label: x=2, to: e2, first: 1 }]
     facts: { id: { path: etcd.members.e1.lead, at: { moment: struck } } }
     clauses:
-      - en: "e1 sees a newer term and follows {id}."
-        ko: "e1은 더 새로운 임기를 보고 {id:을/를} 따라요."
+      - en: "e1 learns that {id} was elected after it, and follows."
+        ko: "e1은 자기보다 나중에 뽑힌 {id:을/를} 따라요."
         when: { moment: follows }
       - en: x=1 is erased.
         ko: x=1은 지워져요.

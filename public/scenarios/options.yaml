@@ -204,10 +204,10 @@ lesson:
     show: [stations, request, cors-allowed-origins]
     lasts: 4s
     clauses:
-      - en: Browsers hide answers from other sites’ pages.
-        ko: 브라우저는 다른 사이트의 페이지에 답을 감춰요.
+      - en: Another site’s page asks, and the browser hides the answer.
+        ko: 다른 사이트의 페이지가 물으면 브라우저가 답을 감춰요.
         when: { moment: hidden }
-      - en: A site that fits the CORS pattern may read them.
+      - en: A site that fits the CORS pattern may read it.
         ko: CORS 패턴에 맞는 사이트는 읽을 수 있어요.
         when: { moment: shown }
     noteRef: A3

@@ -137,8 +137,8 @@ lesson:
       - { type: ReadIndexResp, to: majority/n5, first: 1 }
       - { type: Response, to: majority/c5, first: 1 }
     clauses:
-      - en: "{far} there, twice that for the leader’s own question, {far} back."
-        ko: "가는 데 {far}, 리더가 묻는 데 그 두 배, 돌아오는 데 {far} 걸려요."
+      - en: "{far} there, twice that to ask a majority “do I still lead?”, {far} back."
+        ko: "가는 데 {far}, 아직 리더인지 과반수에게 묻는 데 그 두 배, 오는 데 {far} 걸려요."
         when: { moment: told }
     noteRef: E4
   - stop: { moment: sent }
@@ -191,6 +191,27 @@ lesson:
       - en: "Yes: {old} of {of} local reads were faster than the news."
         ko: "네, 로컬 읽기 {of}번 중 {old}번이 소식보다 빨랐어요."
         when: { moment: old }
+    noteRef: E4
+  - stop: { moment: news, plus: 1ms }
+    show: [names, places, readers, times]
+    clauses:
+      - en: The wait for an answer is called latency.
+        ko: 답을 기다리는 시간이 지연 시간(latency)이에요.
+      - en: Local reads keep it low, strict reads keep consistency.
+        ko: 로컬 읽기는 속도를, 엄격한 읽기는 일관성을 지켜요.
+    noteRef: E4
+  - stop: { moment: news, plus: 2ms }
+    clauses:
+      - en: "PACELC names both choices: in a Partition, Availability or Consistency."
+        ko: "PACELC는 머리글자예요. 분할(P) 중에는 가용성(A)이냐 일관성(C)이냐,"
+      - en: Else, Latency or Consistency.
+        ko: 그 밖(Else)에는 지연 시간(L)이냐 일관성(C)이냐예요.
+    noteRef: E4
+  - stop: { moment: news, plus: 3ms }
+    show: [strict, names, places, readers, times]
+    clauses:
+      - en: "Strict reads choose C in a Partition, and Else C again: PC/EC."
+        ko: 엄격한 읽기는 분할(P) 중에도 C, 그 밖(E)에도 C를 골라서 PC/EC예요.
     noteRef: E4
 closing:
   takeaway:

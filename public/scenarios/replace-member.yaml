@@ -23,7 +23,7 @@ cluster:
     clientLatency: 2ms
   clients:
     - name: we
-      title: { en: we, ko: 우리 }
+      title: { en: you, ko: 나 }
 timeline:
   # Whoever wins the first election hands over to e1, so that the lesson is the same for every seed.
   - { when: { leader: { members: any, known: majority } }, name: hand-over, do: transfer, to: e1 }

@@ -138,11 +138,11 @@ lesson:
     show: [revisions]
     fly: [{ type: Request, from: writer }]
     clauses:
-      - en: Every change in etcd gets the next number.
-        ko: etcd의 모든 변경은 다음 번호를 받아요.
+      - en: The key `color` is set to red, then to blue.
+        ko: "`color` 키에 red를, 이어서 blue를 써요."
         when: { moment: red }
-      - en: It is called a revision.
-        ko: 그 번호가 리비전이에요.
+      - en: "Every change in etcd gets the next number: a revision."
+        ko: etcd는 변경마다 다음 번호를 붙여요. 이것이 리비전이에요.
         when: { moment: blue }
     noteRef: E6
   - stop: { moment: fourth }
@@ -153,8 +153,8 @@ lesson:
       - { type: Response, label: color=blue }
       - { type: Response, label: color=green }
     clauses:
-      - en: "A client watches from {start} on."
-        ko: "한 클라이언트가 {start}부터 워치해요."
+      - en: "A client watches `color` from {start} on."
+        ko: "한 클라이언트가 `color`를 {start}부터 워치해요."
         when: { moment: watch }
       - { en: "It hears what was,", ko: "지난 변경을 받고,", when: { moment: third } }
       - { en: then what comes., ko: 이어서 새 변경을 받아요., when: { moment: fourth } }
@@ -251,9 +251,9 @@ lesson:
       - { type: Response, to: latecomer, label: color=black }
       - { type: Request, from: latecomer, label: watch color --rev=7 }
     clauses:
-      - { en: An honest error., ko: 솔직한 오류예요., when: { moment: refused } }
+      - { en: An honest error., ko: etcd는 오류로 알려 줘요., when: { moment: refused } }
       - en: It reads everything anew and watches from there.
-        ko: 전부 새로 읽고 거기서부터 워치해요.
+        ko: 늦게 온 쪽은 전부 새로 읽고 거기서부터 워치해요.
         when: { moment: read }
     noteRef: E6
   - stop: { moment: both }

@@ -191,8 +191,8 @@ lesson:
     fly: [{ type: Response }]
     wait: 1800ms
     clauses:
-      - en: The writer had asked e1, which cannot answer while it saves.
-        ko: 쓰기를 받은 e1은 저장하는 동안 답하지 못했어요.
+      - en: The writer had asked e1, so its “ok” waited for e1’s disk.
+        ko: e1에 보낸 쓰기라서 “ok”도 e1의 디스크를 기다렸어요.
         when: { moment: third-told }
       - en: e1 is a follower now.
         ko: 이제 e1은 팔로워예요.
@@ -211,7 +211,7 @@ lesson:
           because:
             en: A write needs a majority, not everybody.
             ko: 쓰기에는 모두가 아니라 과반수만 있으면 돼요.
-        - text: { en: No longer than at first, ko: 처음처럼 빨라요 }
+        - text: { en: About as long as at first, ko: 처음처럼 빨라요 }
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: fourth-told }
     from: { moment: fourth }
@@ -222,10 +222,11 @@ lesson:
       - { type: Response }
     facts: { took: { between: [fourth, fourth-told] } }
     clauses:
-      - en: Two fast disks are a majority.
-        ko: 빠른 디스크 둘이면 과반수예요.
-      - en: The “ok” comes after {took}, while e1 is still saving.
-        ko: e1이 아직 저장 중인데도 {took} 만에 “ok”가 와요.
+      - en: "Two fast disks are a majority: “ok” after {took}."
+        ko: 빠른 디스크 둘이면 과반수라 {took} 만에 “ok”가 와요.
+        when: { moment: fourth-told }
+      - en: e1, still saving, delays only those who ask it.
+        ko: 아직 저장 중인 e1은 자기에게 온 요청만 늦춰요.
         when: { moment: fourth-told }
     noteRef: E5
 closing:

@@ -214,7 +214,7 @@ describe('the picture at the end of a step', () => {
         .all.filter((one) => one.kind === 'reader')
         .find((one) => one.id === id)?.heard ?? expect.fail(`${id} has heard nothing`);
     expect(heard('lab/etcd/c1').value).toBe(heard('lab/always/c5').missed);
-    const lanes = endOf('cap-side-by-side', 6).all.filter((one) => one.kind === 'lane');
+    const lanes = endOf('cap-side-by-side', 7).all.filter((one) => one.kind === 'lane');
     expect(lanes.map(({ nodes }) => new Set(nodes.flatMap(({ values }) => values)).size)).toEqual([
       1, 1,
     ]);

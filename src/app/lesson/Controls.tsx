@@ -55,10 +55,12 @@ function Passed() {
   return <i style={{ '--passed': `${100 * share}%` } as React.CSSProperties} />;
 }
 
-/** Whether the step that was asked for has kept the viewer waiting: on a slow machine its run is not there yet. */
+/** Whether the step that was asked for, or its verdict, has kept the viewer waiting: on a slow machine its run is not there yet. */
 function useIsLate(): boolean {
   const shown = useScreen((screen) => screen.step);
-  const isBehind = useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shown);
+  const isUnmarked = useScreen((screen) => screen.unmarked === screen.step);
+  const isBehind =
+    useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shown) || isUnmarked;
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     if (!isBehind) return;

@@ -31,7 +31,7 @@ export function createMoves(
   const screen: StoreApi<Screen> = screening.screen;
   const lessonOf = () => store.getState().run?.input.scenario ?? null;
 
-  /** Where one is on the way to; whoever presses twice goes two steps, whether the first has come or not. */
+  /** Where one is, or is on the way to. */
   function stepNow(): number {
     const { place } = store.getState();
     return place.page === 'lesson' ? place.step : 0;
@@ -74,7 +74,11 @@ export function createMoves(
   function awaitVerdict(step: number): boolean {
     const guess = store.getState().guesses[step - 1];
     if (guess?.state !== 'guessed' || guess.answer !== null || judged.has(guess)) return false;
-    void fetchAnswer(store, session, step - 1).then(() => judged.add(guess));
+    screen.setState({ unmarked: step });
+    void fetchAnswer(store, session, step - 1).then(() => {
+      judged.add(guess);
+      screen.setState({ unmarked: null });
+    });
     return true;
   }
 
@@ -82,15 +86,14 @@ export function createMoves(
     next() {
       const step = stepNow();
       const { step: shown, state } = screen.getState();
-      // Nobody means to leave a step before the lesson has appeared.
-      if (state === 'coming') return;
+      // Nobody means to leave a step before it has appeared: one press waits for it, further ones are dropped.
+      if (shown !== step) return;
       const own = lessonOf()?.lesson[step];
       const isUnmarked = own !== undefined && awaitVerdict(step);
       const isAnswer = own !== undefined && questionOf(lessonOf()?.lesson[step - 1]) !== null;
-      const isAhead = isUnmarked || isAnswer || questionOf(own) !== null;
-      // A question, its answer, a verdict or the closing is the next thing there is, also for somebody in a hurry.
-      if ((isAhead || own === undefined) && shown !== step) show(step, true);
-      else if (isUnmarked || (isAhead && state !== 'over')) screening.finish();
+      const isAhead = isAnswer || questionOf(own) !== null;
+      // A question, its answer or a verdict is the next thing there is, also for somebody in a hurry.
+      if (isUnmarked || (isAhead && state !== 'over')) screening.finish();
       else show(step + 1);
     },
     back() {
@@ -100,6 +103,8 @@ export function createMoves(
     goTo: (step) => show(step),
     answer(guess) {
       const step = stepNow();
+      // The options stay on screen until the next step has come, but are not its options.
+      if (screen.getState().step !== step) return;
       store.setState(({ guesses }) => ({
         guesses: { ...guesses, [step]: { state: 'guessed', guess, answer: null } },
       }));

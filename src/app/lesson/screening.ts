@@ -16,6 +16,8 @@ export interface Screen {
   readonly millis: number;
   readonly shot: Shot | null;
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
+  /** The step that Next cannot leave until the run has judged the guess before it. */
+  readonly unmarked?: number | null;
 }
 
 export interface Screening {

@@ -23,9 +23,10 @@ const still = sceneBy({ points: [0] });
 function watched(
   scenes: readonly (Scene | null)[] = [still, moving, moving, moving],
   closing: object | null = {},
+  steps = lesson,
 ) {
   const store = createOrreryStore();
-  const scenario = { id: 'mine', lesson, closing };
+  const scenario = { id: 'mine', lesson: steps, closing };
   store.setState({
     place: {
       page: 'lesson',
@@ -125,6 +126,24 @@ describe('a lesson', () => {
     expect(page.hasEnded()).toBe(1);
   });
 
+  test('keeps one press while a step is on its way, and drops the others', async () => {
+    const page = watched(undefined, {}, [lesson[0], lesson[0], lesson[0], lesson[0]] as never);
+    await page.arrive();
+    for (let i = 0; i < 9; i += 1) page.moves.next();
+    await page.arrive();
+    expect(page.shown()).toMatchObject({ step: 1, state: 'playing' });
+  });
+
+  test('takes one guess while its answer is on its way, and does not run into the next lesson', async () => {
+    const page = watched();
+    page.moves.goTo(1);
+    await page.arrive();
+    for (let option = 0; option < 9; option += 1) page.moves.answer({ kind: 'choice', option });
+    await page.arrive();
+    expect([page.shown().step, page.hasEnded()]).toEqual([2, 0]);
+    expect(Object.values(page.store.getState().guesses)).toMatchObject([{ guess: { option: 0 } }]);
+  });
+
   test('pauses, and goes on from there', async () => {
     const page = watched();
     page.moves.goTo(3);
@@ -159,9 +178,10 @@ describe('a lesson', () => {
       await page.arrive();
       page.screening.finish();
       page.moves.next();
-      if (hasBegun) await page.arrive();
+      if (!hasBegun) page.moves.next();
+      await page.arrive();
+      expect(page.shown()).toMatchObject({ step: 2, state: 'playing' });
       page.moves.next();
-      if (!hasBegun) await page.arrive();
       expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
       page.moves.next();
       await page.arrive();
@@ -192,12 +212,15 @@ describe('a lesson', () => {
       page.moves.goTo(1);
       await page.arrive();
       page.moves.answer({ kind: 'choice', option: 1 });
+      await page.arrive();
       for (let i = 0; i < 3; i += 1) {
         page.moves.next();
-        await page.arrive();
+        expect(page.store.getState().place).toMatchObject({ step: 2 });
         expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
       }
+      expect(page.shown().unmarked).toBe(2);
       await page.judge(answer);
+      expect(page.shown().unmarked).toBeNull();
       page.moves.next();
       await page.arrive();
       expect(page.shown().step).toBe(3);

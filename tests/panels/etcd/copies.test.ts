@@ -40,8 +40,8 @@ test('the line of the file is what every member has', async () => {
 });
 
 test.each([
-  ['on a desk', DESK, '/registry/pods/default/web=Running'],
-  ['on a phone', PHONE, '…/web=Running'],
+  ['on a desk', DESK, '/registry/pods/default/pay=Running'],
+  ['on a phone', PHONE, '…/pay=Running'],
 ])('the pod is a key on every member, %s', async (_where, size, key) => {
   const marks = await endOf(lesson.length - 1, size);
   const both = `port=443 ${key}`;

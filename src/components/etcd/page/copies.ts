@@ -61,7 +61,7 @@ export function withCopies(
 const SHORT = 14;
 const ROOMY = 1_280;
 
-/** Long keys by their ends: `…/web=Running`. Messages say the same as the members that they go to. */
+/** Long keys by their ends: `…/pay=Running`. Messages say the same as the members that they go to. */
 export function withShortKeys(world: RaftWorld, width: number): RaftWorld {
   if (width >= ROOMY) return world;
   const short = <T extends { readonly label: string }>(one: T): T => {
