@@ -174,30 +174,25 @@ lesson:
         ko: 다른 controller-manager는 {manager} 만에 리스를 얻어요.
         when: { moment: managed }
     noteRef: C4
-  - stop: { moment: managed, plus: 1us }
-    show: [parts, pods, clock, beliefs, doubt]
-    clauses:
-      - en: Under each pod you now see its status in etcd.
-        ko: 파드마다 etcd에 적힌 상태를 붙였어요.
-      - en: "“?” means that no news comes from it."
-        ko: “?”는 소식이 끊겼다는 뜻이에요.
-    noteRef: C3
   - stop: 60s
-    lasts: 3s
+    lasts: 3900ms
+    show: [parts, pods, clock, beliefs, doubt]
+    # First only the labels come, then the update goes on.
+    through: [{ moment: managed, plus: 1us }]
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: The update goes on.
-        ko: 업데이트는 이어져요.
+      - en: Now you see only what etcd knows. Of zone a it has no news (“?”).
+        ko: 이제 etcd가 아는 것만 보여요. 존 a는 소식이 없어요(“?”).
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
             text:
-              en: "One pod is assigned to zone a, which does not hear of it: `Pending`."
-              ko: 파드 하나는 존 a에 배정되지만, 존 a가 듣지 못해 `Pending`이에요.
+              en: A pod assigned there stays `Pending`, for zone a does not hear of it.
+              ko: 거기 배정된 파드는 전달이 안 돼 `Pending`이에요.
           - text:
-              en: Its new pods start in zones b and c.
-              ko: 새 파드는 존 b와 c에서 떠요.
+              en: The update goes on.
+              ko: 업데이트는 이어져요.
     noteRef: C3
   - stop: 144s
     lasts: 3900ms

@@ -193,7 +193,7 @@ lesson:
         when: { moment: old }
     noteRef: E4
   - stop: { moment: news, plus: 1ms }
-    show: [names, places, readers, times]
+    show: [names, places, readers, answers, times]
     clauses:
       - en: The wait for an answer is called latency.
         ko: 답을 기다리는 시간이 지연 시간(latency)이에요.
@@ -202,16 +202,16 @@ lesson:
     noteRef: E4
   - stop: { moment: news, plus: 2ms }
     clauses:
-      - en: "PACELC names both choices: in a Partition, Availability or Consistency."
+      - en: "Hence PACELC: under a Partition, Availability or Consistency;"
         ko: "PACELC는 머리글자예요. 분할(P) 중에는 가용성(A)이냐 일관성(C)이냐,"
       - en: Else, Latency or Consistency.
-        ko: 그 밖(Else)에는 지연 시간(L)이냐 일관성(C)이냐예요.
+        ko: 평소(Else)에는 지연 시간(L)이냐 일관성(C)이냐예요.
     noteRef: E4
   - stop: { moment: news, plus: 3ms }
-    show: [strict, names, places, readers, times]
+    show: [strict, names, places, readers, answers, times]
     clauses:
-      - en: "Strict reads choose C in a Partition, and Else C again: PC/EC."
-        ko: 엄격한 읽기는 분할(P) 중에도 C, 그 밖(E)에도 C를 골라서 PC/EC예요.
+      - en: "Strict reads choose C both times, after P and after E: PC/EC."
+        ko: 엄격한 읽기는 분할(P) 중에도 C, 평소(E)에도 C를 골라서 PC/EC예요.
     noteRef: E4
 closing:
   takeaway:

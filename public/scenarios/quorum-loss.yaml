@@ -249,19 +249,12 @@ lesson:
     answers: true
     fly: [{ type: App, from: e1, label: x=2, first: 1 }]
     clauses:
-      - en: "With a quorum e1 leads again and commits x=2."
-        ko: "쿼럼이 되자 e1이 다시 리더가 되어 x=2를 커밋해요."
+      - en: "Nobody wrote anything newer, so e1, leading again, commits x=2."
+        ko: "그사이 새 쓰기가 없어서, 다시 리더가 된 e1이 x=2를 커밋해요."
         when: { moment: late-commit }
-      - en: Nobody had written anything newer.
-        ko: 그사이 새로 쓴 쪽이 없었거든요.
+      - en: After a time-out, look before you write again.
+        ko: 시간 초과 뒤에는 다시 쓰기 전에 확인하세요.
         when: { moment: late-commit }
-    noteRef: E2
-  - stop: { moment: late-commit, plus: 21ms }
-    clauses:
-      - en: Another leader’s writes would have erased it.
-        ko: 다른 리더가 새로 썼다면 지워졌을 거예요.
-      - en: So after a time-out, look before you write again.
-        ko: 그러니 시간 초과 뒤에는 다시 쓰기 전에 확인하세요.
     noteRef: E2
 closing:
   takeaway:

@@ -279,7 +279,7 @@ test('cloud misses a deleted machine only after the grace period, and believes n
 });
 
 test.each(SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
-  const [, asked, stopped, taken, , sent, doubted, truth, healed] = picturesOf('bad-tuesday', seed);
+  const [, asked, stopped, taken, sent, doubted, truth, healed] = picturesOf('bad-tuesday', seed);
   expect(asked).toMatch(/^zone a cut off etcd leads API (server )?serves manager works /);
   expect(asked).not.toMatch(/Changes|no leader|unheard/);
   expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
