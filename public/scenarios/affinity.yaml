@@ -26,14 +26,23 @@ objects:
       nodeName: node-1
       containers:
         - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3 } } }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: job }
-    spec:
-      nodeName: node-1
-      containers:
-        - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
 timeline:
+  - at: 5s
+    name: first
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: job }
+        spec: &prefers
+          affinity:
+            nodeAffinity:
+              preferredDuringSchedulingIgnoredDuringExecution:
+                - weight: 100
+                  preference:
+                    matchExpressions: [{ key: disk, operator: In, values: [ssd] }]
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
   - at: 8s
     name: deploy
     do: apply
@@ -57,18 +66,12 @@ timeline:
       - apiVersion: v1
         kind: Pod
         metadata: { name: like, labels: { app: like } }
-        spec:
-          affinity:
-            nodeAffinity:
-              preferredDuringSchedulingIgnoredDuringExecution:
-                - weight: 100
-                  preference:
-                    matchExpressions: [{ key: disk, operator: In, values: [ssd] }]
-          containers:
-            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
+        spec: *prefers
   - { at: 12s, name: end, do: delete, object: pod/job }
   - { at: 18s, name: unlabel, do: label, node: node-1, changes: [disk-] }
 moments:
+  come: { when: { path: pods.total, equals: 2, after: first } }
+  won: { when: { event: { type: bound }, after: first } }
   both: { when: { path: pods.total, equals: 4, after: deploy } }
   bound: { when: { event: { type: bound }, after: deploy } }
   free: { when: { path: pods.nodes.node-1.running, equals: 1, after: end } }
@@ -76,21 +79,34 @@ moments:
   bare: { when: { event: { type: printed }, after: unlabel } }
 poster: { moment: bound, plus: 100ms }
 expect:
+  - { at: { moment: both }, path: objects.pods.default/job.spec.nodeName, equals: node-1 }
   - { at: { moment: both, plus: 10us }, path: pods.scheduled, equals: 2 }
   - { path: objects.pods.default/like.spec.nodeName, equals: node-2 }
   - { path: pods.nodes.node-1.ready, equals: 2 }
   - { path: kubectl.failed, equals: 0 }
 figure: placement
 lesson:
+  - from: { moment: first }
+    stop: { moment: won }
+    show: [nodes, pods, waiting, labels, rules]
+    lasts: 3s
+    clauses:
+      - en: The pod `job` prefers an SSD, and fits on both nodes.
+        ko: 파드 `job`은 되도록 SSD를 원하고, 두 노드에 다 들어가요.
+        when: { moment: come }
+      - en: That wish gives node-1 points, so the fuller node wins.
+        ko: 그 바람이 node-1에 점수를 줘서 더 찬 노드가 이겨요.
+        when: { moment: won }
+    noteRef: S4
   - from: { moment: deploy }
     stop: { moment: both }
     show: [nodes, pods, waiting, labels]
     clauses:
-      - en: Two pods want an SSD.
-        ko: 파드 둘이 SSD를 원해요.
+      - en: Two more pods want an SSD.
+        ko: SSD를 원하는 파드가 둘 더 와요.
         when: { moment: both }
-      - en: Only node-1 has one, and it is full.
-        ko: SSD는 꽉 찬 node-1에만 있어요.
+      - en: Only node-1 has one, and now it is full.
+        ko: SSD는 이제 꽉 찬 node-1에만 있어요.
     noteRef: S4
   - stop: { moment: both, plus: 10us }
     show: [nodes, pods, waiting, labels, rules]

@@ -142,11 +142,11 @@ lesson:
     show: [machines, routes, loadBalancers, volumes, call]
     fly: [{ type: CloudCall, from: provisioner }, { type: CloudReply, to: provisioner }]
     clauses:
-      - en: Outside this manager, a volume controller once ordered disks.
-        ko: 예전에는 이 매니저 밖의 볼륨 컨트롤러가 디스크를 주문했어요.
+      - en: Disks are ordered too, but not by this manager.
+        ko: 디스크도 주문하지만 이 매니저의 일은 아니에요.
         when: { moment: claimed }
-      - en: Today a separate program does, the CSI driver.
-        ko: 지금은 별도 프로그램인 CSI 드라이버가 해요.
+      - en: That was a volume controller’s work. Today a CSI driver does it.
+        ko: 예전에는 볼륨 컨트롤러가, 지금은 CSI 드라이버가 해요.
         when: { moment: bound }
     noteRef: L4
   - stop: { moment: found }
@@ -196,7 +196,7 @@ lesson:
         ko: 그 답을 믿고 노드를 바로 지워요.
         when: { moment: denied, plus: 500ms }
       - en: Nobody asks about the two that are ready.
-        ko: 준비된 두 노드는 아무도 묻지 않아요.
+        ko: 준비된 두 노드에 대해서는 묻지 않아요.
         when: 44s
     noteRef: L1
   - stop: { moment: back }

@@ -187,8 +187,8 @@ lesson:
     clauses:
       - en: Over a hundred were missed, so a warning stays behind.
         ko: 백 번 넘게 놓쳐서 경고가 남아요.
-      - en: Only that one Job was late.
-        ko: 늦은 잡은 그 하나뿐이에요.
+      - en: From now on the Jobs are on time again.
+        ko: 이제부터 잡은 다시 제시간에 떠요.
         when: 50591s
     noteRef: C3
 closing:

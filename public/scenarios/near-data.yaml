@@ -142,8 +142,8 @@ lesson:
     clauses:
       - en: "Near is quick."
         ko: "가까우면 빨라요."
-      - en: "But if zone b fails, both are gone."
-        ko: "하지만 존 b가 고장 나면 둘 다 잃어요."
+      - en: "But zone b takes both with it. To be safe, `cache` needs a second copy elsewhere."
+        ko: "하지만 존 b가 고장 나면 둘 다 잃어요. `cache`는 다른 존에도 있어야 안전해요."
         when: { moment: dark }
     noteRef: S7
 closing:

@@ -191,8 +191,8 @@ lesson:
   - stop: 539s
     lasts: 3s
     clauses:
-      - en: You know it is dead, and delete the node.
-        ko: 죽은 것을 확인하고 노드를 지워요.
+      - en: You know that node-2 is dead, and delete it.
+        ko: node-2가 죽은 것을 확인하고 지워요.
         when: 470s
       - en: Its pods are cleared away, and `db-0` starts elsewhere.
         ko: 옛 파드가 치워지고 나서야 `db-0`이 다른 곳에서 떠요.

@@ -102,8 +102,8 @@ lesson:
     show: [nodes, pods, waiting, labels, rules, verdicts]
     lasts: 3s
     clauses:
-      - en: node-3, full or not.
-        ko: 거의 꽉 찼어도 node-3이에요.
+      - en: "node-3: it has the label, and the pod still fits."
+        ko: node-3이에요. 라벨이 있고 자리도 아직 돼요.
         when: { moment: chosen }
       - en: The others were never asked for points.
         ko: 나머지는 점수도 받지 못했어요.
@@ -164,8 +164,8 @@ closing:
     ko: nodeSelector는 필터예요. 맞는 노드가 없으면 파드는 기다려요.
   note: S3
   card:
-    en: It is a filter, not a score.
-    ko: 점수가 아니라 필터예요.
+    en: The note files it under scoring. It is a filter, and gives no points.
+    ko: 노트는 점수 단계에 적었지만, 점수가 아니라 필터예요.
   challenge:
     en: Take the label `disk=ssd` off its node. Does `db` move?
     ko: node-3에서 `disk=ssd`를 떼 보세요. `db`가 옮겨 갈까요?

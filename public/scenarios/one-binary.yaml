@@ -74,8 +74,8 @@ lesson:
     through: [{ moment: again }]
     show: [process, second, lease, countdown]
     clauses:
-      - en: Two copies run. Only the one that holds the lease works.
-        ko: 사본 둘이 떠 있지만 리스를 쥔 쪽만 일해요.
+      - en: Two copies run, but would do everything twice. So only the lease’s holder works.
+        ko: 사본 둘이 다 일하면 같은 일을 두 번 해요. 그래서 리스를 쥔 쪽만 일해요.
         when: { moment: renews, plus: 200ms }
       - en: It keeps renewing it. This is leader election.
         ko: 리스는 계속 갱신해요. 이것이 리더 선출이에요.
@@ -150,8 +150,8 @@ lesson:
       - en: The first copy is started again, and stands by.
         ko: 죽었던 사본은 다시 시작되어 대기해요.
         when: 43500ms
-      - en: All three pods run.
-        ko: 파드는 셋 다 돌고 있어요.
+      - en: All three pods run. Only the repair had to wait.
+        ko: 파드는 셋 다 돌아요. 기다린 것은 복구뿐이었어요.
         when: 46s
     noteRef: C4
 closing:

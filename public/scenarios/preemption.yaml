@@ -165,7 +165,7 @@ closing:
   takeaway:
     en: If nothing is free, an important pod may displace a less important one.
     ko: 빈자리가 없으면 중요한 파드가 덜 중요한 파드를 밀어낼 수 있어요.
-  note: S1
+  note: ""
   card:
     en: "A pod gets its priority from the PriorityClass that it names."
     ko: "우선순위는 파드에 적은 PriorityClass가 정해요."

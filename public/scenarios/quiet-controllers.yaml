@@ -117,8 +117,8 @@ lesson:
       - en: You delete `team`.
         ko: "`team`을 지워요."
         when: { moment: deleted }
-      - en: It looks empty, yet it stays `Terminating`.
-        ko: 안은 비어 보이는데 `Terminating`에 머물러요.
+      - en: A controller clears it out, yet it stays `Terminating`.
+        ko: 컨트롤러가 안을 비웠는데도 `Terminating`에 머물러요.
         when: 61200ms
     noteRef: C3
     notes:
@@ -143,8 +143,8 @@ lesson:
     answers: true
     show: [account, apis]
     clauses:
-      - en: Several APIs keep objects. A controller asks each what is left.
-        ko: 오브젝트는 여러 API가 나눠 맡아요. 컨트롤러가 모두에게 남은 것을 물어요.
+      - en: Behind the API server stand several APIs. Each is asked what is left.
+        ko: API 서버 뒤에는 API가 여럿 있어요. 저마다 남은 것이 있는지 물어요.
       - en: "`metrics.k8s.io` does not answer."
         ko: "`metrics.k8s.io`가 답하지 않아요."
         when: 61300ms
@@ -161,8 +161,8 @@ lesson:
   - stop: 61500ms
     show: [account, apis, backend, conditions]
     clauses:
-      - en: No answer is not “nothing left”.
-        ko: 무응답은 “없다”가 아니에요.
+      - en: Silence does not mean empty.
+        ko: 답이 없다고 비어 있는 것은 아니에요.
       - en: So `team` waits, and its condition says for whom.
         ko: "`team`은 누구를 기다리는지 컨디션으로 알려요."
         when: 61500ms

@@ -151,8 +151,8 @@ lesson:
     clauses:
       - en: Five stations check a request, always in this order.
         ko: 다섯 곳이 늘 이 순서로 요청을 검사해요.
-      - en: The small mark adds what you left out.
-        ko: 작은 점에서는 빈칸을 채워요.
+      - en: A sixth, the small one, fills in what you left out.
+        ko: 그 사이의 작은 한 곳은 빈칸을 채워요.
     noteRef: A2
   - from: { moment: guess-sent }
     stop: { moment: unknown }

@@ -141,11 +141,11 @@ lesson:
     answers: true
     show: [pods, most, least]
     clauses:
-      - en: "There may be one pod more than four."
-        ko: "파드는 넷보다 하나 많아도 돼요."
+      - en: "At most five pods, one more than asked for: that is maxSurge."
+        ko: "많아야 다섯, 요청보다 하나 더예요. 이것이 maxSurge예요."
         when: { moment: fifth }
-      - en: "And one fewer than four may be ready."
-        ko: "준비된 파드는 넷보다 하나 적어도 돼요."
+      - en: "At least three are ready, one fewer: maxUnavailable."
+        ko: "적어도 셋은 준비돼 있어요. 하나 덜, maxUnavailable이에요."
         when: { moment: fewer }
     noteRef: C3
   - stop: { moment: renewed, plus: 100ms }

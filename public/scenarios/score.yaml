@@ -99,8 +99,8 @@ lesson:
       one: { path: scores.default/model.node-1.NodeResourcesFit, at: { moment: scored } }
       two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: scored } }
     clauses:
-      - en: "node-1 has more room: {one} points against {two}."
-        ko: 자리 점수는 node-1이 {one}점, node-2가 {two}점이에요.
+      - en: "A point for each percent that stays free: node-1 has {one}, node-2 {two}."
+        ko: 남는 자리 1%가 1점이에요. node-1은 {one}점, node-2는 {two}점이에요.
         when: { moment: scored }
     noteRef: S2
   # The rope would give the answer away, so it hangs even while the question is open.
@@ -155,8 +155,8 @@ lesson:
       - en: The pod comes again.
         ko: 파드가 다시 와요.
         when: { moment: again }
-      - en: This time room weighs three times as much.
-        ko: 이번에는 자리 점수를 세 배로 쳐요.
+      - en: This time you have tripled the weight of room.
+        ko: 이번에는 자리 점수의 가중치를 세 배로 올려 뒀어요.
         when: { moment: weighed }
     noteRef: S2
     ask:
@@ -197,10 +197,10 @@ closing:
   takeaway:
     en: Points are added up, each with its weight. The highest sum wins.
     ko: 점수마다 가중치를 곱해 더해요. 합이 가장 큰 노드가 이겨요.
-  note: S2
+  note: ""
   card:
-    en: "Room is measured by requests, never by limits."
-    ko: "남은 자리는 limit이 아니라 request로 재요."
+    en: "The points for room are the percent of CPU and memory that would stay free, by requests."
+    ko: "자리 점수는 request 기준으로 CPU와 메모리가 몇 퍼센트 남는지예요."
   challenge:
     en: At which weight does it tip?
     ko: 가중치가 얼마일 때 뒤집힐까요?

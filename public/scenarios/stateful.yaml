@@ -163,11 +163,11 @@ lesson:
     answers: true
     show: [pods, claims, volumes, nodes, holds]
     clauses:
-      - en: The claim is only marked for deletion.
-        ko: 클레임에는 삭제 표시만 붙어요.
+      - en: The disk is still there. Its claim is only marked for deletion.
+        ko: 디스크는 그대로예요. 클레임에 삭제 표시만 붙어요.
         when: 71s
-      - en: A finalizer holds it as long as the pod uses it.
-        ko: 파드가 쓰는 동안 파이널라이저가 붙잡아요.
+      - en: A finalizer holds it. Once the pod goes, claim and disk will go.
+        ko: 파이널라이저가 붙잡고 있다가, 파드가 없어지면 둘 다 사라져요.
         when: 100s
     noteRef: C3
   - from: { moment: shrink }
@@ -177,8 +177,8 @@ lesson:
       - en: You ask for two pods, and the last one goes.
         ko: 파드를 둘로 줄이면 마지막 파드가 나가요.
         when: { moment: fewer }
-      - en: Its disk comes off the node, but is kept.
-        ko: 그 디스크는 노드에서 떨어질 뿐 그대로 남아요.
+      - en: Nobody deleted its claim, so its disk is kept.
+        ko: 클레임은 지우지 않았으니 그 디스크는 그대로 남아요.
         when: 116s
     noteRef: L4
 closing:

@@ -154,8 +154,8 @@ lesson:
       - en: "The repair cannot wait: `NoExecute`."
         ko: "수리가 급해요: `NoExecute`예요."
         when: { moment: urgent }
-      - en: Some pods tolerate that.
-        ko: 이것을 견디는 파드도 있어요.
+      - en: Some pods tolerate that, for a while or always.
+        ko: 이것을 잠시 또는 계속 견디는 파드도 있어요.
     noteRef: S6
     ask:
       kind: entity
@@ -177,8 +177,8 @@ lesson:
   - stop: { moment: ending }
     answers: true
     clauses:
-      - en: "Pod `a` is evicted: it has no toleration for this taint."
-        ko: "`a`가 축출돼요. 이 테인트를 견딜 톨러레이션이 없어요."
+      - en: "Pod `a` has no toleration for this taint. It is evicted, which means deleted."
+        ko: "`a`는 이 테인트를 견딜 톨러레이션이 없어요. 축출, 곧 삭제돼요."
         when: { moment: ending }
     noteRef: S6
   - through: [{ moment: gone }]

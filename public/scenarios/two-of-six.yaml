@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: two-of-six
-  title: { en: "Two of six", ko: "여섯 중 둘" }
+  title: { en: "Six pods, a closed node", ko: "파드 여섯과 닫힌 노드" }
   summary:
     en: For spreading, even a closed node counts. It stands there with zero pods.
     ko: 분산을 셀 때는 닫힌 노드도 들어가요. 파드가 하나도 없는 노드로요.
@@ -154,8 +154,8 @@ lesson:
     show: [nodes, waiting, pods, spread, counts, taints]
     lasts: 3s
     clauses:
-      - en: "Closed nodes no longer count."
-        ko: "닫힌 노드를 세지 않아요."
+      - en: "You tell the rule to skip closed nodes."
+        ko: "닫힌 노드는 세지 말라고 규칙에 적어요."
         when: { moment: changed }
       - en: "The pods are made anew: three and three."
         ko: "파드가 새로 만들어져 셋씩 떠요."
@@ -164,8 +164,8 @@ lesson:
   - stop: { moment: six, plus: 100ms }
     show: [nodes, waiting, pods, spread, taints, reasons]
     clauses:
-      - en: "The old message had named both reasons."
-        ko: "처음 메시지에 두 이유가 다 있었어요."
+      - en: "While four were waiting, their message had named both reasons."
+        ko: "넷이 기다릴 때의 메시지에 두 이유가 다 있었어요."
       - en: "It only has to be read slowly."
         ko: "천천히 읽기만 하면 돼요."
     noteRef: S6

@@ -131,15 +131,15 @@ lesson:
     clauses:
       - en: The worker has made the third pod, and looks again.
         ko: 워커가 셋째 파드를 만들고 다시 봐요.
-      - en: One look covers all five changes.
-        ko: 한 번 보면 다섯 변화가 다 보여요.
+      - en: It is not told the five changes. It counts what is missing now.
+        ko: 다섯 변화가 무엇이었는지는 몰라요. 지금 모자란 수만 세요.
         when: { moment: again }
     noteRef: C6
   - stop: { moment: five }
     show: [changes, queue, keys, worker, counts, server]
     clauses:
-      - en: It asks the API server for what is missing.
-        ko: 모자란 만큼 API 서버에 요청해요.
+      - en: It has the API server create the missing pods.
+        ko: 모자란 파드를 API 서버에 만들어 달라고 해요.
         when: { moment: five }
       - en: Its own work is a change too, so the name is back.
         ko: 자기가 한 일도 변화라서 이름이 또 들어와요.
@@ -172,8 +172,8 @@ lesson:
       - en: The API server is back, and a retry makes the ninth pod.
         ko: API 서버가 돌아오자 재시도가 아홉째 파드를 만들어요.
         when: { moment: ninth }
-      - en: Later the worker is busy with `blog` again.
-        ko: 얼마 뒤 워커는 다시 `blog`를 봐요.
+      - en: Nothing is missing now, and the worker turns to `blog`.
+        ko: 이제 모자란 것이 없고, 워커는 `blog`로 넘어가요.
         when: 40100ms
     noteRef: C6
 closing:

@@ -127,15 +127,15 @@ lesson:
     clauses:
       - en: The ReplicaSet tried, and was refused.
         ko: 레플리카셋이 만들려다 거절당했어요.
-      - en: It kept the reason.
-        ko: 이유도 거기 남아 있어요.
+      - en: As the last owner that tried, it kept the reason.
+        ko: 마지막으로 시도한 소유자라서 이유도 거기 남아 있어요.
         when: { moment: tried, plus: 200ms }
     noteRef: C3
   - stop: { moment: tried, plus: 300ms }
     show: [owner, chain, pods, warning, quota, needs]
     clauses:
-      - en: The quota has room, but must count CPU and memory.
-        ko: 쿼터는 남았지만 CPU와 메모리를 세야 해요.
+      - en: A quota caps the team’s CPU and memory, so it has to count them.
+        ko: 팀의 CPU와 메모리에 한도를 두는 쿼터가 있어서 그 양을 세야 해요.
       - en: These pods do not say what they need.
         ko: 이 파드에는 필요한 양이 안 적혀 있어요.
         when: { moment: tried, plus: 300ms }

@@ -101,7 +101,7 @@ lesson:
     ask:
       kind: entity
       among: zone
-      question: { en: "Which zone is closed to it?", ko: "갈 수 없는 존은 어디일까요?" }
+      question: { en: "Which zone may not take it?", ko: "갈 수 없는 존은 어디일까요?" }
       answer: { path: fullestZone, at: { moment: fifth } }
       because:
         en: "Two, two and one would still be allowed."

@@ -28,6 +28,12 @@ test('a head start says what the player says once it has come so far', async () 
   expect(frame.changed).toEqual((await real.open(input, opening, deaf)).frame.changed);
 });
 
+test('a scheduler that was configured by nobody is not lost on the way through JSON', async () => {
+  const two = SHIPPED.find(({ id }) => id === 'custom-scheduler') as Scenario;
+  const made = await new InProcessPlayer().headStart({ scenario: two, seed: 42, actions: [] });
+  expect(JSON.stringify(made)).toContain('"strategies":{"default-scheduler":"LeastAllocated"}');
+});
+
 test.each([
   ['another seed', { ...input, seed: input.seed + 1 }, opening],
   ['a deed', { ...input, actions: [{ at: 1, action: { do: 'heal' } } as const] }, opening],

@@ -128,7 +128,10 @@ function viewScheduler(id: string, state: SchedulerState): SchedulerView {
     isLeading: isLeading(state),
     configuration: state.file,
     strategies: Object.fromEntries(
-      state.file.profiles.map((one) => [schedulerNameOf(one), strategyOf(one).type]),
+      state.file.profiles.map((one) => [
+        schedulerNameOf(one),
+        strategyOf(one).type ?? 'LeastAllocated',
+      ]),
     ),
     cycle:
       cycle === null

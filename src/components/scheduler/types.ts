@@ -368,7 +368,7 @@ export interface SchedulerView {
   /** As its file says. */
   readonly configuration: Configuration;
   /** How NodeResourcesFit scores, by the names of its profiles. */
-  readonly strategies: Readonly<Record<string, ReturnType<typeof strategyOf>['type']>>;
+  readonly strategies: Readonly<Record<string, NonNullable<ReturnType<typeof strategyOf>['type']>>>;
   /** The pod that it looks for a node for; null = none. */
   readonly cycle: {
     readonly pod: string;
