@@ -7,7 +7,7 @@ import { recentEvents } from '../store/selectors';
 import { select } from '../store/store';
 import { useAnswer, useIsStill, useMoment } from './asking';
 import { texts } from './cardTexts';
-import { useSay } from './i18n';
+import { useCardSay } from './cardWords';
 import { part } from './later';
 import { printTime } from './narration';
 import { useOrrery, useOrreryState } from './orrery';
@@ -29,7 +29,7 @@ export function ProcessCard<K extends ProcessView['kind']>(props: {
   readonly children: (view: Extract<ProcessView, { readonly kind: K }>) => ReactNode;
 }) {
   const { id, kind, sentence, children } = props;
-  const say = useSay();
+  const say = useCardSay();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const found = useOrreryState(({ instant }) => instant.objects.get(id));
   if (found?.kind !== kind) return <p className="hint">{say('inspector.gone')}</p>;
@@ -132,7 +132,7 @@ function RoleGlyph({ appearance, size = 24 }: { appearance: Appearance; size?: n
 
 /** The active state in a word, where the chart is not there yet. */
 export function StateLine({ role }: { role: string }) {
-  const say = useSay();
+  const say = useCardSay();
   return (
     <p className="states">
       <span className="unseen">{say('inspector.state')}: </span>
@@ -167,7 +167,7 @@ const count = 6;
 
 /** The newest events of one entity; each leads to its verbatim body. */
 export function Recent({ entity }: { entity: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const timeline = useOrreryState(({ run }) => run?.timeline ?? null);
   const event = useOrreryState(({ instant }) => instant.event);
   if (timeline === null) return null;
@@ -206,7 +206,7 @@ interface NextProps {
 
 /** What comes by itself, and what could come: timers in their order, transitions that nothing forbids. */
 export function WhatNext({ dues, chart, onFire }: NextProps) {
-  const say = useSay();
+  const say = useCardSay();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const isStill = useIsStill();
   const possible = isStill ? (chart?.transitions.filter(({ enabled }) => enabled) ?? []) : [];

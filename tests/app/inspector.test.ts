@@ -10,10 +10,11 @@ import type { MemberView } from '../../src/components/etcd/types';
 import type { NetworkView } from '../../src/components/network/types';
 import { askedOf } from '../../src/store/selectors';
 import { createOrreryStore } from '../../src/store/store';
+import { texts as ofCards } from '../../src/ui/cardWords';
 import { sayIn } from '../../src/ui/i18n';
 import { layoutOf } from '../../src/ui/pageLayout';
-import { en, type TextKey } from '../../src/ui/texts/en';
-import { ko } from '../../src/ui/texts/ko';
+import { en as pageEn } from '../../src/ui/texts/en';
+import { ko as pageKo } from '../../src/ui/texts/ko';
 import { member } from '../support/member';
 import { lessonAnswer, mockInstant, second, tenEvents } from './fixturePlayer';
 
@@ -174,7 +175,9 @@ describe('the texts', () => {
   it('have the same places for values in both languages', () => {
     const places = (text: string) =>
       [...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]).sort();
-    for (const key of Object.keys(en) as TextKey[]) {
+    const en = { ...pageEn, ...ofCards.en };
+    const ko = { ...pageKo, ...ofCards.ko };
+    for (const key of Object.keys(en) as (keyof typeof en)[]) {
       expect(places(ko[key]), key).toEqual(places(en[key]));
     }
   });

@@ -3,7 +3,7 @@ import type { Queries } from '../../player/types';
 import { useAnswer } from '../../ui/asking';
 import { CardHead, EntityLinks, EventLinks, Why } from '../../ui/card';
 import { texts } from '../../ui/cardTexts';
-import { useSay } from '../../ui/i18n';
+import { useCardSay } from '../../ui/cardWords';
 import { part } from '../../ui/later';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -14,7 +14,7 @@ const OperationPart = part(() => import('../../components/laboratory/page/Operat
 
 /** One event, verbatim, with the decisions it led to. */
 export default function EventCard({ id }: { id: number }) {
-  const say = useSay();
+  const say = useCardSay();
   const answer = useAnswer('event', { id }, String(id));
   if (answer === undefined) return <p aria-busy="true">{say('event.loading')}</p>;
   if (answer === null) return <p>{say('event.gone', { id })}</p>;
@@ -22,7 +22,7 @@ export default function EventCard({ id }: { id: number }) {
 }
 
 function EventBody({ event, causes, body, notes }: NonNullable<Queries['event']['answer']>) {
-  const say = useSay();
+  const say = useCardSay();
   const { session } = useOrrery();
   return (
     <article data-event={event.id}>

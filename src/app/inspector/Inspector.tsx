@@ -4,7 +4,7 @@ import { kindOf } from '../../components/machines';
 import { CARDS } from '../../components/panels';
 import { memberOf } from '../../store/selectors';
 import { changeView } from '../../store/store';
-import { useSay } from '../../ui/i18n';
+import { useCardSay } from '../../ui/cardWords';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 
@@ -24,7 +24,7 @@ export function Inspector({
   isSeen: boolean;
   children?: ReactNode;
 }) {
-  const say = useSay();
+  const say = useCardSay();
   const { store } = useOrrery();
   const [isTall, setTall] = useState(false);
   return (
@@ -61,7 +61,7 @@ export function Inspector({
 }
 
 function Selected() {
-  const say = useSay();
+  const say = useCardSay();
   const selection = useOrreryState((state) => state.selection);
   const hasObjects = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   if (selection === null)
@@ -77,14 +77,14 @@ function Selected() {
 }
 
 function SelectedEntry({ entity, index }: { entity: string; index: number }) {
-  const say = useSay();
+  const say = useCardSay();
   const member = useOrreryState(({ instant }) => memberOf(instant.objects, entity));
   if (member === null) return <p className="hint">{say('inspector.gone')}</p>;
   return <EntryCard member={member} index={index} />;
 }
 
 function SelectedEntity({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const Card = cards.get(kindOf(id));
   return Card === undefined ? <p className="hint">{say('inspector.gone')}</p> : <Card id={id} />;
 }

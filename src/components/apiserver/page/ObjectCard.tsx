@@ -11,7 +11,7 @@ import { openEditorFor } from '../../../store/editing';
 import { changeView, select } from '../../../store/store';
 import { useIsStill, useObject } from '../../../ui/asking';
 import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
-import { useSay } from '../../../ui/i18n';
+import { useCardSay } from '../../../ui/cardWords';
 import { part } from '../../../ui/later';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
@@ -51,7 +51,7 @@ const NAMING: Readonly<Record<string, string>> = {
 
 /** A Kubernetes object: first why it is as it is, then what `kubectl describe` would tell first. */
 export default function ObjectCard({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const answer = useObject(id);
   if (answer === undefined) return <p aria-busy="true">{words.looking}</p>;

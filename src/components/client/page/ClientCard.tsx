@@ -1,14 +1,14 @@
 import { askedOf, clientOf, membersOf } from '../../../store/selectors';
 import type { Lang } from '../../../store/view';
 import { CardHead, Recent, Why } from '../../../ui/card';
-import { useSay } from '../../../ui/i18n';
+import { useCardSay } from '../../../ui/cardWords';
 import { printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import type { ClientView, OperationView, RunningView } from '../types';
 
 /** What one client asked and what it was told. */
 export default function ClientCard({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const client = useOrreryState(({ instant }) => clientOf(instant.objects, id));
   return client === null ? (
     <p className="hint">{say('inspector.gone')}</p>
@@ -18,7 +18,7 @@ export default function ClientCard({ id }: { id: string }) {
 }
 
 function Known({ client }: { client: ClientView }) {
-  const say = useSay();
+  const say = useCardSay();
   const asked = useOrreryState(({ instant, run }) =>
     run === null ? null : askedOf(client, membersOf(instant.objects), run.timeline, instant.event),
   );

@@ -1,12 +1,12 @@
 import { majorityOf, membersOf, votersOf } from '../../../store/selectors';
 import { CardHead, Fields, Why } from '../../../ui/card';
-import { useSay } from '../../../ui/i18n';
+import { useCardSay } from '../../../ui/cardWords';
 import { useOrreryState } from '../../../ui/orrery';
 import type { LogCell, MemberView } from '../types';
 
 /** One log entry of one member, and who else holds it: the reason why it is or is not committed. */
 export default function EntryCard({ member, index }: { member: MemberView; index: number }) {
-  const say = useSay();
+  const say = useCardSay();
   const entry = entryOf(member, index);
   const title = say('entry.title', { index });
   const sentence = say('entry.ofMember', { member: member.id });
@@ -49,7 +49,7 @@ export default function EntryCard({ member, index }: { member: MemberView; index
 }
 
 function HolderList({ entry, isCommitted }: { entry: LogCell; isCommitted: boolean }) {
-  const say = useSay();
+  const say = useCardSay();
   const objects = useOrreryState(({ instant }) => instant.objects);
   const { holders, count, total, needed } = holdersOf(entry, membersOf(objects));
   return (
@@ -70,7 +70,7 @@ function HolderList({ entry, isCommitted }: { entry: LogCell; isCommitted: boole
 }
 
 function HolderRow({ holder: { name, holding } }: { holder: Holder }) {
-  const say = useSay();
+  const say = useCardSay();
   const holds = holding.kind === 'same' || holding.kind === 'compacted';
   const term = 'term' in holding ? holding.term : 0;
   return (

@@ -11,11 +11,11 @@ import {
   WhatNext,
   Why,
 } from '../../../ui/card';
-import { type Say, useSay } from '../../../ui/i18n';
+import { type CardText, useCardSay } from '../../../ui/cardWords';
+import type { Say } from '../../../ui/i18n';
 import { part } from '../../../ui/later';
 import { printDuration, printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
-import type { TextKey } from '../../../ui/texts/en';
 import { appearanceOf, roleSentence } from '../memberWords';
 import type { MemberView } from '../types';
 
@@ -24,7 +24,7 @@ const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));
 
 /** Everything the simulation knows about one etcd member at this instant. */
 export default function MemberCard({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const member = useOrreryState(({ instant }) => memberOf(instant.objects, id));
   return member === null ? (
     <p className="hint">{say('inspector.gone')}</p>
@@ -34,7 +34,7 @@ export default function MemberCard({ id }: { id: string }) {
 }
 
 function Known({ member }: { member: MemberView }) {
-  const say = useSay();
+  const say = useCardSay();
   const network = useOrreryState(({ instant }) => networkOf(instant.objects));
   const lang = useOrreryState(({ view }) => view.lang);
   const isLed = useOrreryState(({ instant }) => membersOf(instant.objects).some(leads));
@@ -74,7 +74,7 @@ function Known({ member }: { member: MemberView }) {
   );
 }
 
-function duesOf(member: MemberView, say: Say): readonly DueRow[] {
+function duesOf(member: MemberView, say: Say<CardText>): readonly DueRow[] {
   return dueOf(member).map(({ at, text, values, tone }) => ({
     key: `${text} ${at}`,
     at,
@@ -89,7 +89,7 @@ function leads({ role, status }: MemberView): boolean {
 
 /** What a member remembers; what the newest event changed is told with its old value, the rest stays quiet. */
 function MemberFields({ member }: { member: MemberView }) {
-  const say = useSay();
+  const say = useCardSay();
   const isStill = useIsStill();
   const moment = useMoment();
   const hasEvent = useOrreryState(({ instant }) => instant.event !== null);
@@ -112,7 +112,7 @@ function MemberFields({ member }: { member: MemberView }) {
 
 /** A field of a member as text, so that two moments can be compared. */
 interface Field {
-  readonly label: TextKey;
+  readonly label: CardText;
   readonly value: string;
   /** What it was before the newest event; null = the same, or not known. */
   readonly old: string | null;
@@ -131,7 +131,7 @@ export function memberFields(
   });
 }
 
-function valuesOf(member: MemberView, none: string): readonly (readonly [TextKey, string])[] {
+function valuesOf(member: MemberView, none: string): readonly (readonly [CardText, string])[] {
   const { term, vote, commit, applied, last, lastTerm, lead, durable, timer } = member;
   return [
     ['inspector.term', String(term)],
@@ -147,7 +147,7 @@ function valuesOf(member: MemberView, none: string): readonly (readonly [TextKey
 
 /** Who has voted for a candidate, and who has not. */
 function Ballots({ member }: { member: MemberView }) {
-  const say = useSay();
+  const say = useCardSay();
   if (member.ballots.length === 0) return null;
   const term = member.role === 'precandidate' ? member.term + 1 : member.term;
   return (
@@ -167,7 +167,7 @@ function Ballots({ member }: { member: MemberView }) {
 }
 
 function Verdict({ granted }: { granted: boolean }) {
-  const say = useSay();
+  const say = useCardSay();
   return (
     <span className={granted ? 'yes' : 'no'}>
       <span aria-hidden="true">{granted ? '✓' : '✕'}</span>
@@ -177,7 +177,7 @@ function Verdict({ granted }: { granted: boolean }) {
 }
 
 function ProgressTable({ member }: { member: MemberView }) {
-  const say = useSay();
+  const say = useCardSay();
   if (member.progress.length === 0) return null;
   return (
     <section>
@@ -212,7 +212,7 @@ function ProgressTable({ member }: { member: MemberView }) {
 
 interface Due {
   readonly at: number;
-  readonly text: TextKey;
+  readonly text: CardText;
   readonly values: Readonly<Record<string, string | number>>;
   /** What goes wrong if nothing comes in between. */
   readonly tone: 'plain' | 'warn';

@@ -1,11 +1,11 @@
 import { CardHead, Recent } from '../../../ui/card';
-import { useSay } from '../../../ui/i18n';
+import { useCardSay } from '../../../ui/cardWords';
 import { printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 
 /** What was typed, and what kubectl has printed, verbatim; the newest first. A line that comes again is counted. */
 export default function KubectlCard({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const words = kubectlTexts[useOrreryState(({ view }) => view.lang)];
   const kubectl = useOrreryState(({ instant }) => instant.objects.get(id));
   if (kubectl?.kind !== 'kubectl') return <p className="hint">{say('inspector.gone')}</p>;

@@ -11,7 +11,8 @@ import {
   useFire,
   WhatNext,
 } from '../../../ui/card';
-import { type Say, useSay } from '../../../ui/i18n';
+import { type CardText, useCardSay } from '../../../ui/cardWords';
+import type { Say } from '../../../ui/i18n';
 import { part } from '../../../ui/later';
 import { printDuration, printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
@@ -24,7 +25,7 @@ import { configurationOf, printMillis } from './sentences';
 
 /** Something of a laboratory: a store, or what runs in it: a node, a watcher, a client, a request. */
 export default function LabCard({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const laneId = id.split('/').slice(0, 2).join('/');
   const lane = useOrreryState(({ instant }) => laneOf(instant.objects.get(laneId)));
   if (lane === null) return <p className="hint">{say('inspector.gone')}</p>;
@@ -38,7 +39,7 @@ function laneOf(object: { readonly kind: string } | undefined): LaneView | null 
 
 /** One store: the values of its configuration under their own names, and who runs in it. */
 function LaneCard({ lane }: { lane: LaneView }) {
-  const say = useSay();
+  const say = useCardSay();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
   const { protocol, nodes, recent } = lane;
@@ -96,7 +97,7 @@ const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));
 
 /** What runs in a laboratory: its chart, its state, what it will do by itself, and what it has under way. */
 function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
-  const say = useSay();
+  const say = useCardSay();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
   const register = useRegister();
@@ -144,7 +145,7 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
 }
 
 function Told({ answer, entity }: { answer: ActorAnswer; entity: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const { fields, others, request } = answer;
   return (
@@ -175,7 +176,7 @@ function Told({ answer, entity }: { answer: ActorAnswer; entity: string }) {
 }
 
 function Gone({ id, isRequest }: { id: string; isRequest: boolean }) {
-  const say = useSay();
+  const say = useCardSay();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   return (
     <article data-entity={id}>
@@ -192,7 +193,7 @@ const COUNT = 8;
 
 /** What a client of the laboratory did lately, newest first; each leads to its event. */
 function Operations({ lane, client }: { lane: LaneView; client: LabClientView }) {
-  const say = useSay();
+  const say = useCardSay();
   const register = useRegister();
   const newest = client.operations.toReversed().slice(0, COUNT);
   if (newest.length === 0) return null;
@@ -252,7 +253,7 @@ function print(value: ChartField['value'], unit: ChartField['unit'], none: strin
 }
 
 /** Timers by what the process hears when they ring; the key tells those of one kind apart. */
-function duesOf({ timers }: ActorAnswer, say: Say) {
+function duesOf({ timers }: ActorAnswer, say: Say<CardText>) {
   return timers.map(({ at, name, key }) => ({
     key: `${key} ${at}`,
     at,

@@ -2,7 +2,7 @@ import './card.css';
 import { select } from '../../../store/store';
 import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
 import { Fields } from '../../../ui/card';
-import { useSay } from '../../../ui/i18n';
+import { useCardSay } from '../../../ui/cardWords';
 import { printDuration, printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import type { ActorLink, OperationAnswer } from '../inquiries';
@@ -17,7 +17,7 @@ export default function OperationPart({ event }: { event: number }) {
 }
 
 function Told({ operation, event }: { operation: OperationAnswer; event: number }) {
-  const say = useSay();
+  const say = useCardSay();
   const { store } = useOrrery();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const { client, request, op, key, value, call, ret, outcome, error, charts } = operation;

@@ -1,6 +1,6 @@
 import { networkOf } from '../../../store/selectors';
 import { CardHead, Fields } from '../../../ui/card';
-import { useSay } from '../../../ui/i18n';
+import { useCardSay } from '../../../ui/cardWords';
 import { useOrreryState } from '../../../ui/orrery';
 import { texts } from '../texts';
 import type { LinkView } from '../types';
@@ -8,7 +8,7 @@ import { endsOfLink, printLatency, printMillis, printShare } from './printLink';
 
 /** A link between two members, both directions in full; it is edited in the network panel. */
 export default function LinkCard({ id }: { id: string }) {
-  const say = useSay();
+  const say = useCardSay();
   const network = useOrreryState(({ instant }) => networkOf(instant.objects));
   const lang = useOrreryState(({ view }) => view.lang);
   const [a, b] = endsOfLink(network, id.slice('link/'.length));
