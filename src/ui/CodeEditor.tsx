@@ -23,7 +23,6 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react';
-import { flushSync } from 'react-dom';
 
 /** The one file that knows CodeMirror. It is large: import it only from what is fetched later. */
 
@@ -68,8 +67,8 @@ interface Props {
   readonly original?: string | undefined;
   /** Somebody has moved the cursor or typed; `at` is an offset in `text`. */
   readonly onCursor?: (text: string, at: number) => void;
-  /** Ctrl+Enter. */
-  readonly onSubmit?: () => void;
+  /** Ctrl+Enter, with the text as it is: React is in no hurry about a shadow root, and `value` may be a key behind. */
+  readonly onSubmit?: (text: string) => void;
   /** Whoever comes back with the same object and the same text finds cursor and undo as they were. */
   readonly memory?: object;
   readonly takesFocus?: boolean;
@@ -182,8 +181,8 @@ function changeBetween(old: string, next: string) {
 }
 
 function extensionsOf(latest: { readonly current: Props }): Extension {
-  function submit(): boolean {
-    latest.current.onSubmit?.();
+  function submit({ state }: EditorView): boolean {
+    latest.current.onSubmit?.(state.doc.toString());
     return latest.current.onSubmit !== undefined;
   }
   return [
@@ -239,8 +238,7 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     }),
     EditorView.updateListener.of(({ docChanged, selectionSet, transactions, state }) => {
       if (transactions.some((one) => one.annotation(fromOutside))) return;
-      // React takes what happens in a shadow root for not urgent: the next key would meet the props of the text before.
-      if (docChanged) flushSync(() => latest.current.onChange(state.doc.toString()));
+      if (docChanged) latest.current.onChange(state.doc.toString());
       if (docChanged || selectionSet)
         latest.current.onCursor?.(state.doc.toString(), state.selection.main.head);
     }),

@@ -236,7 +236,7 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
   const [place, setPlace] = useState<{ file: string; line?: number }>({ file: '' });
   const [cancelled, setCancelled] = useState<readonly Draft[] | null>(null);
   /** Ctrl+Enter has come before the verdict on this text. */
-  const [sent, setSent] = useState<readonly Draft[] | null>(null);
+  const [sent, setSent] = useState<string | null>(null);
   const isTooLarge = drafts.reduce((sum, { text }) => sum + text.length, 0) > MOST;
   const { verdict, progress } = useVerdict(drafts, line, cancelled !== drafts && !isTooLarge);
   const draft = drafts.find(({ name }) => name === place.file) ?? (drafts[0] as Draft); // there is always one
@@ -277,9 +277,11 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
   }
   // By a key nothing is left out unseen.
   useEffect(() => {
-    if (sent !== drafts || !isJudged) return;
+    // Whoever has typed on has taken it back.
+    const isMeant = sent === draft.text.replace(/\r\n?/g, '\n');
+    if (sent === null || (isMeant && !isJudged)) return;
     setSent(null);
-    if (refused.length === 0) void send();
+    if (isMeant && refused.length === 0) void send();
   });
 
   return (
@@ -333,7 +335,7 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
           onChange={(text) =>
             onChange(drafts.map((one) => (one === draft ? { ...one, text, isTyped: true } : one)))
           }
-          onSubmit={() => setSent(drafts)}
+          onSubmit={setSent}
           // Whoever types before the table has come is answered when it is there.
           complete={async (text, at) =>
             completionsAt(table ?? (await session.query('fieldTable', {})), text, at)
