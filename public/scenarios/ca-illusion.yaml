@@ -29,10 +29,13 @@ cluster:
       - name: fenced
         preset: voltdb-2s
         title: { en: "Three copies, a minority stops", ko: "사본 셋, 소수 쪽은 멈춤" }
-    workload: { every: 600ms, reads: 0, readers: [n2], timeout: 800ms, start: 500ms, adds: none }
+    # So slow that the lesson sees every write.
+    workload: { every: 3s, reads: 0, readers: [n2], timeout: 800ms, start: 500ms, adds: none }
 timeline:
   - { at: 2800ms, name: cut, do: partition, groups: [[n1, n2], [n3]] }
+  - { at: 6400ms, do: clients, every: 400ms }
 moments:
+  alone: { when: { event: { type: Response, to: single/c1 } } }
   agreed: { when: { event: { type: Response, to: copies/c1 } } }
   far: { when: { event: { type: Response, to: copies/c3 } } }
   asked: { when: { event: { type: Request, from: copies/c1 }, after: cut } }
@@ -72,34 +75,37 @@ lesson:
       - { type: Vote, from: copies/n3, first: 1 }
       - { type: Response, to: copies/c1, first: 1 }
     clauses:
-      - en: One database keeps x on one machine.
-        ko: 한 데이터베이스는 x를 머신 한 대에 둬요.
-      - en: The other says “ok” once all three copies agree.
-        ko: 다른 쪽은 사본 셋이 모두 찬성해야 “ok”라고 해요.
+      - en: "Above, n1 alone keeps x. Below, all three keep a copy,"
+        ko: "위에서는 n1만 x를 가져요. 아래는 셋 다 사본을 갖고,"
+      - en: "and all must agree before x=1 gets its “ok”."
+        ko: "모두 찬성해야 x=1이 “ok”를 받아요."
         when: { moment: agreed }
     noteRef: E3
   - stop: { moment: far, plus: 5ms }
-    from: 899ms
-    show: [first, second, names, owners, writers, values, answers]
+    from: 2499ms
     fly:
       - { type: Request, from: single/c3, first: 1 }
       - { type: Request, from: copies/c3, first: 1 }
       - { type: Response, to: single/c3, first: 1 }
       - { type: Response, to: copies/c3, first: 1 }
     clauses:
-      - en: Both are always right (C), and answer everyone (A).
-        ko: 둘 다 언제나 옳고(C), 모두에게 답해요(A).
+      - en: "The other writer sets x=3, and gets its “ok” too."
+        ko: "반대편에서 x=3을 써도 “ok”를 받아요."
         when: { moment: far }
-      - en: So they are called “CA”.
-        ko: 그래서 “CA”라고들 불러요.
-        when: { moment: far, plus: 5ms }
+    noteRef: E3
+  - stop: { moment: far, plus: 6ms }
+    clauses:
+      - en: "Copies never differ (C), and everyone is answered (A)."
+        ko: "값이 어긋나지 않고(C), 모두가 답을 받아요(A)."
+      - en: "Such databases are sold as “CA”."
+        ko: "이런 데이터베이스를 “CA”라고들 해요."
     noteRef: E3
   - stop: { moment: cut, plus: 20ms }
     from: { moment: cut, plus: -5ms }
     show: [first, second, names, owners, writers, values]
     clauses:
-      - en: Then the link to n3 fails.
-        ko: 그런데 n3으로 가는 연결이 끊겨요.
+      - en: "Then the link to n3 fails: a partition."
+        ko: "그런데 n3으로 가는 연결이 끊겨요. 분할이에요."
         when: { moment: cut }
     noteRef: E2
     notes:
@@ -129,7 +135,7 @@ lesson:
           because:
             en: Not in this run.
             ko: 이번 실행에서는 아니에요.
-  - stop: { moment: silent }
+  - stop: { moment: refused }
     answers: true
     from: { moment: asked, plus: -1ms }
     show: [first, second, names, owners, writers, values, answers]
@@ -139,39 +145,48 @@ lesson:
       - { type: Prepare, to: copies/n3, first: 1 }
       - { type: Vote, from: copies/n2, first: 1 }
     clauses:
-      - en: The question never reaches n3, so the write is refused.
-        ko: n3에 물을 수 없으니 쓰기는 거절돼요.
+      - en: "Nowhere. Below, x=4 never reaches n3,"
+        ko: "어디서도 못 써요. 아래에서 x=4는 n3에 닿지 못하고,"
+      - en: "so not all agree, and it is refused."
+        ko: "모두의 찬성이 없으니 거절돼요."
         when: { moment: refused }
-      - en: "The writer at n3 gets no answer."
-        ko: "n3에서 쓰는 쪽은 답을 못 받아요."
-        when: { moment: silent }
     noteRef: E2
   - stop: { moment: silent, plus: 1ms }
     clauses:
-      - en: One copy still serves whoever reaches it.
-        ko: 사본 하나는 닿는 쪽에라도 답해요.
-      - en: With one machine cut off, three copies do less than one.
-        ko: 머신 하나가 끊기니 사본 셋이 하나보다 못해요.
+      - en: "Above, n1 took x=4 alone."
+        ko: "위에서는 n1이 혼자 x=4를 받았어요."
+      - en: "But behind the cut, neither database answers."
+        ko: "하지만 끊긴 건너편에는 어느 쪽도 답하지 못해요."
+        when: { moment: silent, plus: 1ms }
     noteRef: E3
   - stop: { moment: silent, plus: 2ms }
     show: [first, second, names, owners, writers, values, answers, letters]
     clauses:
-      - en: Both stay right, and neither answers everyone.
-        ko: 둘 다 옳지만, 어느 쪽도 모두에게 답하지는 못해요.
-      - en: Under a cut, “CA” turns out to be CP.
-        ko: 끊기고 보니 “CA”는 CP였어요.
+      - en: "Both kept C, and both lost A."
+        ko: "둘 다 C는 지켰지만 A를 잃었어요."
+      - en: "Under a partition, “CA” turns out to be CP."
+        ko: "분할이 오고 보니 “CA”는 CP였어요."
     noteRef: E3
   - stop: { moment: silent, plus: 3ms }
+    show: [first, names, owners, writers, values, answers]
     clauses:
-      - en: "Any link can be cut, so no store on a network is “CA”."
-        ko: "연결은 언제든 끊기니 네트워크 위에 “CA”는 없어요."
-      - en: "The name fits only one machine without a network."
-        ko: "그 말은 네트워크 없는 머신 한 대의 이야기예요."
+      - en: "Only the writer on n1 itself noticed nothing:"
+        ko: "아무 일 없던 것은 n1에서 바로 쓰는 쪽뿐이에요."
+      - en: "it needs one machine, and no link that could be cut."
+        ko: "머신 한 대면 되니 끊길 연결이 없어요."
+    noteRef: E3
+  - stop: { moment: silent, plus: 4ms }
+    show: [first, second, names, owners, writers, values, answers, letters]
+    clauses:
+      - en: "A second machine needs a link, and any link can fail."
+        ko: "머신이 둘만 돼도 연결이 필요하고, 연결은 끊길 수 있어요."
+      - en: "Then C or A has to go."
+        ko: "그러면 C나 A를 내려놓아야 해요."
     noteRef: E3
 closing:
   takeaway:
-    en: Nobody can choose to have no partition. “CA” means that copies were left out.
-    ko: 분할이 없는 쪽을 고를 수는 없어요. “CA”는 복제를 뺐다는 뜻이에요.
+    en: Nobody can choose to have no partition. Only one machine on its own is “CA”.
+    ko: 분할이 없는 쪽을 고를 수는 없어요. “CA”는 머신이 한 대뿐일 때만 가능해요.
   note: E3
   card:
     en: "“CA” describes a day without a cut. Under one, every store gives up C or A."

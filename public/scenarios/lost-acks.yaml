@@ -116,13 +116,21 @@ lesson:
         when: 20450ms
     noteRef: E2
   - stop: 44450ms
-    from: 44450ms
-    show: [first, second, names, values]
+    from: 20450ms
+    through: [24s, 28s, 32s, 36s, 40s]
+    show: [first, second, names, alone]
+    clauses:
+      - en: "n1 also takes one new list item a second."
+        ko: "n1은 목록에 넣을 항목도 1초에 하나씩 받아요."
+      - en: "Each square is one that has its “ok”, and is on n1 only."
+        ko: "네모 하나가 “ok”를 받고 n1에만 있는 항목이에요."
+    noteRef: E3
+  - stop: 44451ms
     facts:
       gap: { between: [cut, heal] }
     clauses:
-      - en: "For {gap} n1 has also taken one new write a second, besides x."
-        ko: "n1은 {gap} 동안 x 말고도 새 값을 1초에 하나씩 받았어요."
+      - en: "After {gap} the link is about to return."
+        ko: "{gap} 만에 곧 다시 이어져요."
     noteRef: E3
     notes:
       en: "If they are stuck, ask: which of these writes has any other machine seen?"
@@ -130,8 +138,8 @@ lesson:
     ask:
       kind: choice
       question:
-        en: Once healed, how many are gone above?
-        ko: 다시 이어지면 위에서 몇 개가 사라질까요?
+        en: How many of the squares will be lost?
+        ko: 네모 가운데 몇 개가 사라질까요?
       reveal: 49s
       facts:
         gone: { path: lab.open.lost, at: 49s }
@@ -146,22 +154,22 @@ lesson:
           because:
             en: Since the cut not one has left n1.
             ko: 끊긴 뒤로는 하나도 n1을 벗어나지 못했어요.
-        - text: { en: All since the cut, ko: 끊긴 뒤의 전부 }
+        - text: { en: All of them, ko: 전부 }
           because:
             en: Not in this run.
             ko: 이번 실행에서는 아니에요.
   - stop: 49s
     answers: true
     from: { moment: heal, plus: -5ms }
-    show: [first, second, names, values, lost]
+    show: [first, second, names, alone, lost]
     facts:
       gone: { path: lab.open.lost, at: 49s }
     clauses:
       - en: n1 follows the new primary and throws its own writes away.
         ko: n1은 새 프라이머리를 따르며 자기 쓰기를 버려요.
         when: 49s
-      - en: "Above, {gone} had their “ok”: one a second until n1 found out."
-        ko: "위에서는 알아챌 때까지 1초에 하나씩, {gone}개에 “ok”라고 했어요."
+      - en: "All {gone} had their “ok”. Below, n1 alone promised nothing."
+        ko: "{gone}개 모두 “ok”를 받았었죠. 아래는 혼자 약속하지 않았어요."
         when: 49s
     noteRef: E3
 closing:

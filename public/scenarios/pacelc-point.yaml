@@ -95,21 +95,29 @@ lesson:
         ko: 엄격한 읽기는 답을 못 받아요.
         when: { moment: silent }
     noteRef: E2
-  - stop: 5900ms
-    from: 5900ms
-    show: [plane]
+  - stop: 5901ms
+    from: 5901ms
+    show: [plane, strict]
     clauses:
-      - en: "All reads and writes together make one point for each way."
-        ko: "읽기와 쓰기를 모두 모으면 방법마다 점이 하나예요."
+      - en: "This point is etcd with strict reads. Further right is slower."
+        ko: "이 점이 엄격한 읽기의 etcd예요. 오른쪽일수록 느려요."
       - en: "Most clients are near the leader, so the usual wait is short."
         ko: "대부분은 리더 가까이에 있어서 보통은 금방이에요."
     noteRef: E4
-  - stop: 5901ms
+  - stop: 5902ms
     clauses:
-      - en: "The side that is cut off cannot write: neither point is at the top."
-        ko: "끊긴 쪽은 쓰지 못하니 어느 점도 맨 위가 아니에요."
-      - en: "Strict reads fail there too, but are never old."
-        ko: "엄격한 읽기는 거기서 읽지도 못하지만, 낡는 일은 없어요."
+      - en: "Higher means more answers under a cut."
+        ko: "위쪽일수록 끊겼을 때 답을 많이 해요."
+      - en: "Only three of five machines could answer."
+        ko: "다섯 대 중 세 대만 답할 수 있었어요."
+    noteRef: E4
+  - stop: 5903ms
+    show: [plane]
+    clauses:
+      - en: "Local reads are quicker and answer more, but some are old."
+        ko: "로컬 읽기는 더 빠르고 더 많이 답하지만 일부는 낡았어요."
+      - en: "Cut-off writes still fail, so it is not at the top."
+        ko: "끊긴 쪽의 쓰기는 여전히 실패해서 맨 위는 아니에요."
     noteRef: E4
   - stop: { moment: heal, plus: 1ms }
     from: { moment: heal, plus: -5ms }
@@ -120,7 +128,7 @@ lesson:
         when: { moment: heal, plus: 1ms }
     noteRef: E4
   - stop: { moment: heal, plus: 1001us }
-    show: [plane]
+    show: [plane, strict]
     clauses:
       - en: "With n3 far away, we measure again."
         ko: "n3이 멀어진 채로 다시 재요."
@@ -154,28 +162,35 @@ lesson:
             ko: n3은 가까운 과반수의 셋째였어요.
   - stop: 15s
     answers: true
-    show: [plane]
+    show: [plane, strict]
     clauses:
       - en: The nearest majority is far now, so the point goes right.
         ko: 가장 가까운 과반수가 멀어져서 점이 오른쪽으로 가요.
         when: 11900ms
-      - en: Cut again, it is as high as before.
-        ko: 다시 끊어도 높이는 그대로예요.
+      - en: Cut again, it is about as high as before.
+        ko: 다시 끊어도 높이는 거의 그대로예요.
         when: 15s
     noteRef: E4
   - stop: 15001ms
     clauses:
-      - en: "PACELC asks: under a Partition, Availability or Consistency?"
-        ko: "PACELC는 분할(P) 때 가용성(A)과 일관성(C),"
-      - en: "Else, low Latency or Consistency?"
-        ko: "그 밖(E)에는 지연(L)과 일관성 중 고르기예요."
+      - en: "It is not at the top: under a Partition,"
+        ko: "맨 위가 아니죠. 분할(P) 때는"
+      - en: "etcd gives up answers for Consistency. That is PC."
+        ko: "일관성(C)을 위해 답을 포기하니 PC예요."
     noteRef: E4
   - stop: 15002ms
     clauses:
-      - en: "Under a partition strict reads give up answers for C: PC."
-        ko: "엄격한 읽기는 분할 중에 답 대신 일관성을 고르니 PC,"
-      - en: "Else they give up time for it: EC."
-        ko: "그 밖에는 속도 대신 일관성을 고르니 EC예요."
+      - en: "It is not at the left: Else, without a cut,"
+        ko: "맨 왼쪽도 아니죠. 그 밖(E)의 평소에는"
+      - en: "etcd gives up time for Consistency. That is EC."
+        ko: "일관성(C)을 위해 속도를 포기하니 EC예요."
+    noteRef: E4
+  - stop: 15003ms
+    clauses:
+      - en: "PACELC asks both: under a Partition, Availability or Consistency?"
+        ko: "PACELC는 분할(P) 때 가용성(A)과 일관성(C),"
+      - en: "Else, low Latency or Consistency?"
+        ko: "그 밖(E)에는 지연(L)과 일관성 중 고르기예요."
     noteRef: E4
 closing:
   takeaway:

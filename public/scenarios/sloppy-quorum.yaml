@@ -37,10 +37,13 @@ cluster:
         set: { hintReplay: 1s }
         title: { en: "Stand-ins, version vectors", ko: "대신 받기, 버전 벡터" }
     workload:
-      { every: 500ms, reads: 0, readers: [n1, n2, n3, n4], timeout: 400ms, stop: 8s, adds: 500ms }
+      { every: 500ms, reads: 0, readers: [n1, n2, n3, n4], timeout: 400ms, stop: 11s, adds: 500ms }
 timeline:
   - { at: 1200ms, name: cut, do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+  # Clients rest, so that nothing but the handover brings x across.
+  - { at: 6s, name: rest, do: clients, every: 4s }
   - { at: 6200ms, name: heal, do: heal }
+  - { at: 9s, do: clients, every: 500ms }
 moments:
   write: { when: { event: { type: Request, from: strict/c5 } } }
   written: { when: { event: { type: Response, to: strict/c5 } } }
@@ -153,17 +156,25 @@ lesson:
         ko: 아래에서는 “ok”를 받은 쓰기를 놓쳐요.
         when: { moment: old }
     noteRef: E2
-  - stop: { moment: handed }
+  - stop: { moment: heal, plus: 1ms }
     from: { moment: heal, plus: -5ms }
-    show: [first, second, names, owners, values]
-    fly:
-      - { type: HINT, from: clock/n4, to: clock/n1, first: 1 }
+    show: [second, names, owners, values]
     clauses:
-      - en: "The link is back, and x goes on rising."
-        ko: "다시 이어졌고, x는 계속 올라가요."
+      - en: "The writer has counted on, and rests. The link is back."
+        ko: "쓰는 쪽은 x를 더 올리고 쉬어요. 다시 이어졌어요."
         when: { moment: heal }
-      - en: "Below, the stand-in has handed its x to the owners."
-        ko: "아래에서는 대신 받은 머신이 주인에게 x를 넘겼어요."
+      - en: "n1 and n2 are behind; n4 still keeps the newest x."
+        ko: "n1, n2는 뒤처졌고, 최신 x는 n4가 맡고 있어요."
+        when: { moment: heal, plus: 1ms }
+    noteRef: E3
+  - stop: { moment: handed }
+    lasts: 4s
+    fly: [{ type: HINT, from: clock/n4, first: 2 }, { type: HINTED, to: clock/n4, first: 2 }]
+    clauses:
+      - en: "n4 hands x to the owners that it stood in for,"
+        ko: "n4는 자기가 대신했던 주인에게 x를 넘기고,"
+      - en: "and forgets it: a hinted handoff."
+        ko: "자기 것은 지워요. 힌트 핸드오프예요."
         when: { moment: handed }
     noteRef: E3
 closing:

@@ -23,6 +23,8 @@ export interface LaneView extends LaneSpec {
   readonly verdict: LabVerdict;
   /** Of the set workload: what was acknowledged and stands in no running replica now; null = no such workload. */
   readonly durability: { readonly acknowledged: number; readonly lost: number } | null;
+  /** How many of the acknowledged stand in the first running replica, and in no other. */
+  readonly alone: number;
   /** Number of different values over running replicas of the key; 1 = they agree. */
   readonly divergence: number;
   readonly letters: LabLetters;

@@ -34,7 +34,8 @@ export default function RingFigure(props: FigureProps) {
     onSelect,
   } = props;
   const texts = allTexts[lang];
-  const isLarge = props.variant === 'projector';
+  // Where the terms of entries are the point, they are large wherever there is room.
+  const isLarge = show.has('entries') ? props.variant !== 'article' : props.variant === 'projector';
   const world = useMemo(() => {
     const whole = readWorld(instant.objects, (id) => titles[id]?.[lang]);
     return show.has('copies') ? withShortKeys(whole, size.width / (isLarge ? LARGE : 1)) : whole;

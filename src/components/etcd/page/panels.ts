@@ -39,6 +39,8 @@ export const ring = figure({
     'rivals',
     'logs',
     'entries',
+    'latest',
+    'empty',
     'distances',
     'ownTerms',
     'titled',

@@ -72,6 +72,8 @@ export interface RaftTexts {
     readonly committed: string;
     readonly renew: string;
     readonly lease: string;
+    /** An entry that carries no write. */
+    readonly empty: string;
     readonly rule: (rule: 'preVote' | 'ownTermCommit', isOn: boolean) => string;
     /** The numbers behind the picture, and their columns. */
     readonly known: string;
@@ -173,6 +175,7 @@ const en: RaftTexts = {
     committed: 'committed',
     renew: 'renew',
     lease: 'lease',
+    empty: 'empty',
     rule: (rule, isOn) =>
       `${isOn ? 'with' : 'without'} ${rule === 'preVote' ? 'pre-vote' : 'the rule'}`,
     known: 'What each member knows',
@@ -261,6 +264,7 @@ const ko: RaftTexts = {
     committed: '커밋됨',
     renew: '갱신',
     lease: '리스',
+    empty: '빈 항목',
     rule: (rule, isOn) => `${rule === 'preVote' ? '사전 투표' : '규칙'} ${isOn ? '켜짐' : '꺼짐'}`,
     known: '멤버마다 아는 것',
     numbers: ['멤버', '역할', '임기', '마지막 인덱스', '커밋 인덱스'],

@@ -56,6 +56,8 @@ export interface ValueMark extends Point {
   readonly text: string;
   readonly width: number;
   readonly uncommitted: boolean;
+  /** Another entry is committed in its place. */
+  readonly isLost?: boolean;
 }
 
 const CELL = 24;

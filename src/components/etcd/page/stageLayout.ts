@@ -223,13 +223,16 @@ export const PHONE = 640;
 function memberMark(
   member: MemberView,
   at: Point & { readonly r: number },
-  { now, show, texts }: StageInput,
+  { now, show, texts, isLarge }: StageInput,
   selected: boolean,
 ): Omit<MemberMark, 'values'> {
+  // Entries are compared with the leader's term, which is as large as theirs.
+  const hasTerm = show.has('entries') && appearanceOf(member) === 'leader';
   return {
     ...bodyOf(member, at, at.r),
     look: lookIn(member, show),
     term:
+      (hasTerm && !isLarge) ||
       (show.has('terms') && knowsLeader(member)) ||
       (show.has('ownTerms') && member.status === 'running')
         ? texts.stage.term(member.term)
@@ -251,7 +254,9 @@ function memberMark(
               tone: 'strong',
             },
           ]
-        : [],
+        : hasTerm && isLarge
+          ? [{ x: at.x, y: at.y + at.r + 26, anchor: 'middle', text: texts.leaderOf(member.term), tone: 'strong' }]
+          : [],
     label: texts.memberName(
       member.name,
       lookWord(appearanceOf(member), texts),

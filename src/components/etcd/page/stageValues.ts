@@ -17,26 +17,40 @@ interface Holding extends Pick<FigureProps, 'size' | 'show'> {
 /** For one picture: what stands at a member. Those below `middle` have their log under them. */
 export function valuesIn({ world, show, size, texts, isLarge = false }: Holding, middle: number) {
   const isCommitted = committedIn(world);
-  const written = writesIn(world);
+  const written = writesIn(world, show.has('latest'));
   const isFinal: Final = (cell) => (written.has(cell.label) ? isCommitted(cell) : null);
   return (member: MemberView, at: Point & { readonly r: number }): ValueMark[] => {
     if (show.has('values')) return keysOf(member, at, isFinal, isLarge);
     const isLog = show.has('logs');
     if (!isLog && !show.has('entries')) return [];
-    const cells = member.log
-      .filter(({ label }) => written.has(label))
-      .slice(isLog ? -2 : -1)
-      .map((cell) =>
-        isLog
-          ? // Here it matters who knows of a commit.
-            { text: cell.label, uncommitted: cell.index > member.commit }
-          : { text: `${cell.label} ${texts.stage.term(cell.term)}`, uncommitted: !isFinal(cell) },
-      );
-    const half = cells.reduce((sum, { text }) => sum + valueWidth(text, isLarge) / 2 + 3, 0);
-    const x = Math.min(size.width - half, Math.max(half, at.x));
+    const writes = member.log.filter(({ label }) => written.has(label)).slice(isLog ? -2 : -1);
+    const last = member.log.at(-1);
+    const behind = show.has('empty') && writes.length > 0 && last?.kind === 'empty' ? [last] : [];
+    // In a log it matters who knows of a commit.
+    const rows = isLog
+      ? [writes.map(({ label, index }) => ({ text: label, uncommitted: index > member.commit }))]
+      : [...writes, ...behind].map((cell) => [
+          {
+            text: `${cell.label || texts.stage.empty} ${texts.stage.term(cell.term)}`,
+            uncommitted: !isCommitted(cell),
+            isLost: isReplaced(cell, world),
+          },
+        ]);
     const side = at.y > middle ? 1 : -1;
-    return rowOf(cells, { x, y: at.y + side * (at.r + 20) }, isLarge);
+    return rows.flatMap((cells, row) => {
+      const half = cells.reduce((sum, { text }) => sum + valueWidth(text, isLarge) / 2 + 3, 0);
+      const x = Math.min(size.width - half, Math.max(half, at.x));
+      return rowOf(cells, { x, y: at.y + side * (at.r + 20 + row * ROW) }, isLarge);
+    });
   };
+}
+
+/** An entry of a newer term is committed in its place. */
+function isReplaced({ index, term }: LogCell, world: RaftWorld): boolean {
+  const isCommitted = committedIn(world);
+  return world.members.some(({ log }) =>
+    log.some((cell) => cell.index === index && cell.term > term && isCommitted(cell)),
+  );
 }
 
 /** A client's `ok` says so once another entry is committed in the place of its write. */
@@ -44,10 +58,7 @@ export function withLoss(box: BoxMark, { world, texts }: Holding): BoxMark {
   const asked = world.clients.find(({ id }) => id === box.id)?.operations.at(-1)?.label;
   const cells = world.members.flatMap(({ log }) => log);
   const own = cells.findLast(({ label }) => `put ${label}` === asked);
-  if (box.outcome !== 'ok' || own === undefined) return box;
-  const isCommitted = committedIn(world);
-  if (!cells.some((cell) => cell.index === own.index && cell.term > own.term && isCommitted(cell)))
-    return box;
+  if (box.outcome !== 'ok' || own === undefined || !isReplaced(own, world)) return box;
   return {
     ...box,
     words: box.words.map((line) =>
@@ -64,8 +75,8 @@ export function valueWidth(text: string, isLarge: boolean): number {
 /** Whether a write is committed; null = no client has written it. */
 type Final = (cell: LogCell) => boolean | null;
 
-function writesIn({ clients }: RaftWorld): ReadonlySet<string> {
-  const labels = clients.flatMap(({ operations }) => operations.map(({ label }) => label));
+function writesIn({ clients }: RaftWorld, isLatest: boolean): ReadonlySet<string> {
+  const labels = clients.flatMap(({ operations }) => operations.slice(isLatest ? -1 : 0).map(({ label }) => label));
   return new Set(labels.flatMap((label) => (label.startsWith('put ') ? [label.slice(4)] : [])));
 }
 
@@ -103,7 +114,7 @@ function keysOf(
 
 /** Side by side, centred on a point. */
 function rowOf(
-  cells: readonly Pick<ValueMark, 'text' | 'uncommitted'>[],
+  cells: readonly Pick<ValueMark, 'text' | 'uncommitted' | 'isLost'>[],
   { x, y }: Point,
   isLarge: boolean,
 ): ValueMark[] {

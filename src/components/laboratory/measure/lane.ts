@@ -69,7 +69,7 @@ export function viewLane(
     window,
     ...tableOf(inWindow, marks),
     verdict: viewVerdict(judged, show),
-    durability: durability(world, lab, lane),
+    ...durability(world, lab, lane),
     divergence: divergence(world, lab, lane, at),
     ...measured,
     recent: {
@@ -210,23 +210,27 @@ function divergence(world: ClusterWorld, lab: LabSpec, lane: LaneSpec, at: Micro
   return new Set(values).size;
 }
 
-/** What was acknowledged and stands in no running replica. */
-function durability(world: ClusterWorld, lab: LabSpec, lane: LaneSpec): LaneView['durability'] {
-  if (lab.workload.adds === null) return null;
+/** What was acknowledged and stands in no running replica, or only in the first. */
+function durability(world: ClusterWorld, lab: LabSpec, lane: LaneSpec): Pick<LaneView, 'durability' | 'alone'> {
+  if (lab.workload.adds === null) return { durability: null, alone: 0 };
   const protocol = protocolOfLane(lane);
-  const present = new Set<string>();
-  for (const state of running(world, lab, lane))
-    for (const element of protocol.elements(state, 'set')) present.add(element);
+  // The last replica that has each element.
+  const holder = new Map<string, number>();
+  running(world, lab, lane).forEach((state, i) => {
+    for (const element of protocol.elements(state, 'set')) holder.set(element, i);
+  });
   let acknowledged = 0;
   let lost = 0;
+  let alone = 0;
   for (const { done } of clientsOf(world, lab, lane, 's')) {
     for (const { outcome, operation } of done) {
       if (outcome !== 'ok' || operation.op !== 'add') continue;
       acknowledged += 1;
-      if (!present.has(operation.value)) lost += 1;
+      if (!holder.has(operation.value)) lost += 1;
+      if (holder.get(operation.value) === 0) alone += 1;
     }
   }
-  return { acknowledged, lost };
+  return { durability: { acknowledged, lost }, alone };
 }
 
 /** Clients' rows show this much. */

@@ -147,7 +147,7 @@ function drawGrid(root: Layer, { plot, xTicks, yTicks, xTitle }: PlaneMarks): vo
   drawWords(
     root,
     'y',
-    yTicks.map(({ at, text }) => ({ x: left - 7, y: at + 4, text, anchor: 'end' })),
+    yTicks.map(({ at, text }) => ({ x: left - 10, y: at + 4, text, anchor: 'end' })),
   );
   drawWords(root, 'title', [{ x: right, y: bottom + 36, text: xTitle, anchor: 'end' }]);
 }

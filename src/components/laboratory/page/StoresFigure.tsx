@@ -8,7 +8,7 @@ import type { LaneView, ReaderView } from '../laneView';
 import { drawStory } from './drawStory';
 import { drawPlane } from './Plane';
 import { layoutPlane } from './planeLayout';
-import { readLab, sidesOf } from './sentences';
+import { printMillis, printShare, readLab, sidesOf } from './sentences';
 import { layoutStory } from './storyLayout';
 import { STORY_TEXTS } from './storyTexts';
 import { texts as allTexts } from './texts';
@@ -56,7 +56,7 @@ function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
     const trail = latency === null || answered === null ? [] : [{ latency, answered }];
     return {
       ...lane,
-      title: { ...lane.title, [lang]: `${lane.title[lang]}${stale ? ` ${someOld}` : ''}` },
+      title: { ...lane.title, [lang]: `${lane.title[lang]}: ${printMillis(median ?? latency ?? 0)}, ${printShare(answered ?? 0)}${stale ? ` ${someOld}` : ''}` },
       point: { ...lane.point, latency: median ?? latency, trail },
     };
   });

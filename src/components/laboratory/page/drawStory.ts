@@ -136,7 +136,7 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
   });
 }
 
-function drawSaid(root: Layer, { title, letters, fate, clocks }: StoryMarks): void {
+function drawSaid(root: Layer, { title, letters, fate, clocks, pile }: StoryMarks): void {
   const head = root
     .selectAll('text.title')
     .data([title])
@@ -151,4 +151,5 @@ function drawSaid(root: Layer, { title, letters, fate, clocks }: StoryMarks): vo
   head.select('.letters').call(say, () => letters);
   drawWords(root, 'fate', fate === null ? [] : [fate]);
   drawWords(root, 'clock', clocks);
+  drawWords(root, 'pile', pile);
 }

@@ -33,6 +33,7 @@ export const stores = figure({
     'answers',
     'times',
     'letters',
+    'alone',
     'lost',
     'stale',
     'plane',

@@ -290,7 +290,7 @@ function latencyAxis(from: number, to: number, slowest: number): Axis {
   };
   const ticks = Array.from({ length: Math.floor(decades) + 1 }, (_, i) => ({
     at: FIRST * 10 ** i,
-    text: `${i === 0 ? '0.1' : printCount(10 ** (i - 1))}${i === Math.floor(decades) ? '\u00a0ms' : ''}`,
+    text: `${i === 0 ? '0.1' : printCount(10 ** (i - 1))}\u00a0ms`,
   }));
   return { at, ticks };
 }

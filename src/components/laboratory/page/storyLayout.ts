@@ -27,6 +27,8 @@ export interface StoryMarks extends StripMarks {
   readonly ways: readonly WayMark[];
   /** One fact about the whole store; null = none. */
   readonly fate: WordMark | null;
+  /** Under the first machine: a square for each write that only it has, a cross for each that is lost. */
+  readonly pile: readonly WordMark[];
 }
 
 interface PlaceMark {
@@ -110,9 +112,17 @@ export function layoutStory(input: StoryInput): StoryMarks {
     : show.has('stale')
       ? staleOf(lane, words)
       : null;
+  const lost = lane.durability?.lost ?? 0;
+  const pitch = isSmall ? 10 : 18;
   return {
     ...strip,
     nodes,
+    pile: Array.from({ length: show.has('alone') ? lost + lane.alone : 0 }, (_write, i) => ({
+      x: (nodes[0]?.x ?? 0) + pitch * (1 - (i % PILE)),
+      y: measures.fact + pitch * (Math.floor(i / PILE) + (isSmall ? 1.5 : -1.5)),
+      text: i < lost ? '×' : '■',
+      tone: i < lost ? 'bad' : 'plain',
+    })),
     title: { x: room.x, y: top, text: show.has('names') ? lane.title[lang] : '' },
     letters: show.has('letters') ? lettersOf(lane, words) : '',
     // One pair of scissors cuts them all; on a phone the left is the title's.
@@ -146,6 +156,9 @@ export function layoutStory(input: StoryInput): StoryMarks {
     fate: fate && { ...fate, x: room.x + room.width / 2, y: measures.fact },
   };
 }
+
+/** So many writes stand in a row. */
+const PILE = 11;
 
 const layerOf = ({ writes }: ReaderView) => (writes ? 'writers' : 'readers');
 

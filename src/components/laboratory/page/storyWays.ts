@@ -165,7 +165,7 @@ function isQuestion({ type, label }: FlightView): boolean {
 
 /** A machine says that it has a write, in each protocol's word. */
 export function isConfirmation({ type, label, reject }: FlightView): boolean {
-  return !reject && (['AppResp', 'Appended', 'ACK'].includes(type) || (type === 'Vote' && !label));
+  return !reject && (['AppResp', 'Appended', 'ACK', 'HINTED'].includes(type) || (type === 'Vote' && !label));
 }
 
 /** What a message carries, as the sentence calls it; '' = a plain dot. */
@@ -184,6 +184,8 @@ function wordsOf(flight: FlightView, { key, lane, words }: WaysInput): string {
       return label === 'heartbeat' ? '' : words.stillLeader;
     case 'HeartbeatResp':
       return label === '' ? '' : words.yes;
+    case 'HINT':
+      return `${key}=${lane.nodes.find(({ id }) => id === flight.from)?.hinted?.[0] ?? '…'}`;
     case 'ReadIndexResp':
       return words.yes;
     default: {
