@@ -138,7 +138,7 @@ lesson:
             ko: "`disk=ssd`가 필요해요. 하나만 어긋나도 빠져요."
         - text: { en: It is ruled out, ko: 아예 빠져요 }
           if: { fact: left, equals: 3 }
-  # A search takes a millisecond. It is told in three steps, before its result is stored.
+  # A search takes a millisecond. It is told in four steps, before its result is stored.
   - stop: { moment: chosen, plus: 10us }
     answers: true
     show: [nodes, waiting, needs, verdicts]
@@ -150,12 +150,19 @@ lesson:
         ko: 남은 노드가 피지블 노드예요.
         when: { moment: chosen, plus: 10us }
     noteRef: S1
+  - stop: { moment: chosen, plus: 15us }
+    clauses:
+      - en: "An admin has closed node-b1 to new pods: a cordon."
+        ko: "node-b1은 관리자가 새 파드를 막았어요. 코든이에요."
+      - en: "cp-1 bears a “keep out” sign: a taint."
+        ko: "cp-1에는 출입 금지 표시인 테인트가 있어요."
+    noteRef: S1
   - stop: { moment: bound }
     show: [nodes, waiting, needs, verdicts, totals]
     lasts: 2600ms
     clauses:
-      - en: They get points.
-        ko: 이 노드들은 점수를 받아요.
+      - en: The feasible ones get points, more for more room.
+        ko: 남은 노드는 여유가 많을수록 점수가 높아요.
         when: { moment: chosen, plus: 20us }
       - en: The best one gets the pod.
         ko: 가장 높은 노드가 파드를 받아요.

@@ -4,8 +4,8 @@ metadata:
   name: figure-8
   title: { en: "Figure 8: counting is not enough", ko: "그림 8: 세기만 해서는 안 되는 이유" }
   summary:
-    en: The Raft paper’s figure 8. Without one rule a write that was answered ok is lost; with it, it stays.
-    ko: Raft 논문의 그림 8이에요. 규칙 하나를 끄면 ok라고 답한 쓰기가 사라지고, 켜면 남아요.
+    en: Without one rule of Raft, a write that had its “ok” is lost.
+    ko: Raft의 규칙 하나를 끄면 “ok”를 받은 쓰기가 사라져요.
   question: { en: Is a majority always enough?, ko: 과반수면 언제나 충분할까요? }
   topic: etcd
   level: 3
@@ -22,6 +22,8 @@ cluster:
     checkQuorum: false
     initialElectionTickAdvance: false
     members: 5
+    # Nobody stands for election but those whom the timeline sets off.
+    election: 2s
     # As in the figure, all agree on the first entry.
     history:
       - { term: 1, entries: 1 }
@@ -172,8 +174,8 @@ lesson:
       old: { path: etcd.members.e1.term, at: { moment: stored } }
     fly: [{ type: Prop, from: e2 }, { type: App, label: x=1, first: 4 }]
     clauses:
-      - en: "x=1 is stamped with term {old}, for good."
-        ko: "x=1에는 임기 {old:이/가} 찍혀 끝까지 남아요."
+      - en: "x=1 is stamped with that term, {old}."
+        ko: "x=1에는 지금의 임기 {old:이/가} 찍혀요."
       - en: "Two copies of five: no “ok” yet."
         ko: "사본이 다섯 중 둘이라 아직 “ok”는 없어요."
         when: { moment: stored }
@@ -241,8 +243,8 @@ lesson:
         ko: "마지막 임기가 자기보다 낡은 후보는 안 뽑아요."
     noteRef: E5
     notes:
-      en: "If they are stuck, ask: all three votes are needed. Would e5 vote for e3? Would e3 vote for e5?"
-      ko: 막히면 이렇게 물어보세요. 세 표가 다 필요해요. e5는 e3을 뽑을까요? e3은 e5를 뽑을까요?
+      en: "If they are stuck, ask: would e5 vote for e3?"
+      ko: 막히면 이렇게 물어보세요. e5는 e3을 뽑을까요?
     ask:
       kind: choice
       at: members
@@ -256,11 +258,6 @@ lesson:
             ko: 찍힌 임기가 e5보다 낡아서 e5가 표를 주지 않아요.
         - text: { en: "e5, with its lonely y=1", ko: y=1을 혼자 가진 e5 }
           if: { path: etcd.members.e5.role, equals: leader }
-          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
-        - text: { en: Nobody, ko: 아무도 못 얻어요 }
-          because:
-            en: Logs need not be equal. The candidate’s must be no older.
-            ko: 로그가 같을 필요는 없어요. 후보의 로그가 더 낡지만 않으면 돼요.
   - stop: { moment: leads-d }
     answers: true
     from: { moment: push-d }
@@ -302,8 +299,8 @@ lesson:
   - stop: { moment: leads-c-2 }
     from: { moment: leads-c-2 }
     clauses:
-      - en: "With the rule on, we replay the story up to e1’s return."
-        ko: "규칙을 켜고 e1이 돌아올 때까지 되풀이했어요."
+      - en: "With the rule on, we replay it with x=2, up to e1’s return."
+        ko: "규칙을 켜고 x=2로 e1이 돌아올 때까지 되풀이했어요."
       - en: "The numbers are higher, but again e5’s stamp is the newer."
         ko: "숫자만 커졌고, 또 e5의 것이 더 새로워요."
     noteRef: E5
@@ -314,9 +311,6 @@ lesson:
         ko: "또 예전의 쓰기를 e3에 복사해서 다섯 중 셋이에요."
         when: { moment: copied-2 }
     noteRef: E5
-    notes:
-      en: "If they are stuck, ask: which term is stamped on x=2, and which term does e1 lead?"
-      ko: 막히면 이렇게 물어보세요. x=2에는 어느 임기가 찍혔고, e1은 어느 임기의 리더일까요?
     ask:
       kind: choice
       at: client/writer
@@ -329,7 +323,6 @@ lesson:
             en: Only copies of the leader’s own term count.
             ko: 리더 자기 임기의 사본만 세요.
         - text: { en: Not yet, ko: 아직 못 받아요 }
-          because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: cut-2, plus: 100ms }
     answers: true
     facts:
@@ -359,7 +352,7 @@ lesson:
       now: { path: etcd.members.e1.term, at: { moment: copied-2 } }
     fly: [{ type: AppResp, from: e3, first: 1 }, { type: Response, to: writer }]
     clauses:
-      - en: "Three copies of term {now} do count, for all before them too."
+      - en: "Three copies of term {now} count, and secure all before them."
         ko: "임기 {now}의 사본 셋은 세요. 그 앞의 것도 함께 확정돼요."
       - en: "Now x=2 gets its “ok”."
         ko: "이제 x=2가 “ok”를 받아요."
@@ -399,8 +392,8 @@ closing:
     ko: 리더는 자기 임기의 항목만 사본을 세어 커밋해요.
   note: E5
   card:
-    en: Copies of an older term can still be overwritten. They become safe along with a new entry. etcd has no switch for this rule.
-    ko: 옛 임기의 사본은 아직 덮어쓰일 수 있어요. 새 항목과 함께여야 안전해져요. 실제 etcd에서는 이 규칙을 끌 수 없어요.
+    en: Older entries become safe along with a new one. etcd has no switch for this rule.
+    ko: 옛 항목은 새 항목과 함께 확정돼요. 실제 etcd에서는 이 규칙을 끌 수 없어요.
   challenge:
     en: With the rule on, stop e1 and e2 before the empty entry reaches e3. Is an “ok” lost?
     ko: 규칙을 켠 채, 빈 항목이 e3에 닿기 전에 e1과 e2를 멈춰 보세요. “ok”를 받은 쓰기가 사라질까요?

@@ -130,7 +130,7 @@ lesson:
       gap: { between: [cut, heal] }
     clauses:
       - en: "After {gap} the link is about to return."
-        ko: "{gap} 만에 곧 다시 이어져요."
+        ko: "끊긴 지 {gap}, 곧 다시 이어져요."
     noteRef: E3
     notes:
       en: "If they are stuck, ask: which of these writes has any other machine seen?"

@@ -131,8 +131,8 @@ lesson:
     stop: { moment: fourth }
     show: [wanted, nodes, pods, controller, labels]
     clauses:
-      - en: Now you add a fourth yourself, with the same label.
-        ko: 이번에는 같은 라벨로 네 번째 파드를 직접 만들어요.
+      - en: Now you add a fourth yourself, “mine”, with the same label.
+        ko: 이번에는 같은 라벨로 파드 mine을 직접 만들어요.
         when: { moment: fourth }
     noteRef: C3
     ask:
@@ -163,8 +163,8 @@ lesson:
     clauses:
       - en: Four is as wrong as two.
         ko: 둘이 틀렸듯 넷도 틀린 수예요.
-      - en: The newcomer has to go.
-        ko: 방금 온 파드가 나가요.
+      - en: The controller deletes the newcomer, “mine”.
+        ko: 컨트롤러가 방금 온 mine을 지워요.
         when: { moment: gone }
     noteRef: C3
 closing:

@@ -42,6 +42,7 @@ function endOf(id: string, number: number, name: string) {
     median: latency?.kind === 'latency' ? latency.median : null,
     values: marks.nodes.map(({ value }) => value),
     dashed: marks.nodes.filter(({ look }) => look === 'asks').map((node) => node.name),
+    pile: marks.pile.map(({ text }) => text).join(''),
     heads: marks.readers.map(({ fact }) => fact?.head),
     lines: marks.readers.map(({ fact }) => fact?.lines.join(' ').replaceAll('\u00a0', ' ')),
   };
@@ -49,8 +50,9 @@ function endOf(id: string, number: number, name: string) {
 
 test('three copies do less than one', () => {
   expect(endOf('ca-illusion', 1, 'copies').values).toEqual(['x=1', 'x=1', 'x=1']);
-  expect(endOf('ca-illusion', 5, 'copies').heads).toEqual(['refused', 'no answer']);
-  expect(endOf('ca-illusion', 5, 'single')).toMatchObject({
+  expect(endOf('ca-illusion', 6, 'copies').heads).toEqual(['refused', 'no answer']);
+  expect(endOf('ca-illusion', 6, 'single')).toMatchObject({
+    values: ['x=4', '', ''],
     heads: ['“ok”', 'no answer'],
     dashed: ['n2', 'n3'],
   });
@@ -65,7 +67,7 @@ test('a point is where the panel has it, until the network is whole again', () =
   const before = endOf('pacelc-point', 3, 'etcd');
   expect(before.median).toBe(before.lane.point.latency);
   expect(before.median).toBeLessThan(10_000);
-  expect(endOf('pacelc-point', 7, 'etcd').median).toBeGreaterThan(80_000);
+  expect(endOf('pacelc-point', 8, 'etcd').median).toBeGreaterThan(80_000);
 });
 
 test('the newer write has the earlier stamp, and no copy has it', () => {
@@ -82,6 +84,17 @@ test('a stand-in keeps the write that the reader misses', () => {
   const strict = endOf('sloppy-quorum', 4, 'strict');
   expect(strict.heads).toEqual(['answers', 'refused']);
   expect(strict.values.slice(2, 4)).toEqual(['', '']);
+});
+
+test('the stand-in has the newest value until the owners have it', () => {
+  expect(endOf('sloppy-quorum', 5, 'clock').values).toEqual(['x=5', 'x=5', 'x=5', 'x=55', 'x=55']);
+  expect(endOf('sloppy-quorum', 6, 'clock').values).toEqual(['x=55', 'x=55', '', '', 'x=55']);
+});
+
+test('what one machine alone has said ok to piles up, and is crossed out', () => {
+  expect(endOf('lost-acks', 6, 'open').pile).toBe('■'.repeat(42));
+  expect(endOf('lost-acks', 7, 'open').pile).toBe('×'.repeat(44));
+  for (const step of [6, 7]) expect(endOf('lost-acks', step, 'majority').pile).toBe('');
 });
 
 test('two primaries say ok where one machine may, and one where a majority must', () => {

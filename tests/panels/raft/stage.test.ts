@@ -109,13 +109,20 @@ describe('what members hold', () => {
 
   test('is committed by three old copies only without the rule', () => {
     const rule = (step: number) => stageAt('figure-8', step).stage.counts[0]?.text;
-    expect([rule(5), held('figure-8', 5)[2]]).toEqual(['with the rule', '(x=1 term 2)']);
-    expect([rule(8), held('figure-8', 8)[2]]).toEqual(['without the rule', 'x=2 term 6']);
+    expect([rule(7), held('figure-8', 7)[2]]).toEqual(['without the rule', 'x=1 term 2']);
+    expect([rule(16), held('figure-8', 16)[2]]).toEqual(['with the rule', '(x=2 term 6)']);
+  });
+
+  test('is committed with the rule once three have the leader’s own entry', () => {
+    expect(held('figure-8', 17)[2]).toBe('(x=2 term 6) (empty term 8)');
+    expect(held('figure-8', 18).slice(2)).toEqual(['x=2 term 6 empty term 8', '', '(y=2 term 7)']);
   });
 
   test('turns an ok into a loss only when it is overwritten', () => {
     const heard = (step: number) => stageAt('figure-8', step).stage.boxes[0]?.words[0]?.text;
-    expect([heard(8), heard(9)]).toEqual(['ok', 'ok, but lost']);
+    expect([10, 11, 20].map(heard)).toEqual(['ok', 'ok, but lost', 'ok']);
+    const isLost = (step: number) => stageAt('figure-8', step).members[0]?.values[0]?.isLost;
+    expect([10, 11, 20].map(isLost)).toEqual([false, true, false]);
   });
 });
 

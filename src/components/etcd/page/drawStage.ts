@@ -72,7 +72,10 @@ export function drawValues(groups: Selection<SVGGElement, MemberMark, BaseType, 
       group.append('text').attr('text-anchor', 'middle');
       return group;
     })
-    .call(attrs, { class: ({ uncommitted, isLost }) => `value${uncommitted ? ' uncommitted' : ''}${isLost ? ' lost' : ''}` });
+    .call(attrs, {
+      class: ({ uncommitted, isLost }) =>
+        `value${uncommitted ? ' uncommitted' : ''}${isLost ? ' lost' : ''}`,
+    });
   values.select('rect').call(attrs, {
     x: ({ x, width }) => x - width / 2,
     y: ({ y }) => y - 12,

@@ -56,7 +56,7 @@ export interface ValueMark extends Point {
   readonly text: string;
   readonly width: number;
   readonly uncommitted: boolean;
-  /** Another entry is committed in its place. */
+  /** It had its `ok`, and another entry is committed in its place. */
   readonly isLost?: boolean;
 }
 

@@ -177,6 +177,8 @@ function planOf({ size, room, world, show, ever }: StageInput): Plan {
   const places = world.members.map((_member, i) => onRing({ x: 0, y: 0 }, { x: 1, y: 1 }, i, n));
   const wide = Math.max(0, ...places.map(({ x }) => x));
   const low = Math.max(0, ...places.map(({ y }) => y));
+  // A second entry stands above the first member's.
+  const drop = ever?.has('empty') ? 22 : 0;
   if (size.width < PHONE) {
     const [radius, r] = [92, 26];
     // Votes stand under a lowest member.
@@ -184,7 +186,10 @@ function planOf({ size, room, world, show, ever }: StageInput): Plan {
     const x = hasClients ? room.x + wide * radius + r : room.x + room.width / 2;
     return {
       // What members hold stands above them, where a lesson is about copies in two rows.
-      centre: { x, y: room.y + (show.has('copies') ? 66 : hasClients ? 52 : top) + r + radius },
+      centre: {
+        x,
+        y: room.y + (show.has('copies') ? 66 : hasClients ? 52 : top) + drop + r + radius,
+      },
       radius,
       r,
       isNarrow: true,
@@ -206,7 +211,7 @@ function planOf({ size, room, world, show, ever }: StageInput): Plan {
   return {
     centre: {
       x: room.x + room.width - beside - wide * radius - r,
-      y: room.y + (room.height - under) / 2 + (radius * (1 - low)) / 2,
+      y: room.y + drop + (room.height - under) / 2 + (radius * (1 - low)) / 2,
     },
     radius,
     r,
@@ -255,7 +260,15 @@ function memberMark(
             },
           ]
         : hasTerm && isLarge
-          ? [{ x: at.x, y: at.y + at.r + 26, anchor: 'middle', text: texts.leaderOf(member.term), tone: 'strong' }]
+          ? [
+              {
+                x: at.x,
+                y: at.y + at.r + 26,
+                anchor: 'middle',
+                text: texts.stage.term(member.term),
+                tone: 'strong',
+              },
+            ]
           : [],
     label: texts.memberName(
       member.name,

@@ -24,8 +24,9 @@ export function valuesIn({ world, show, size, texts, isLarge = false }: Holding,
     const isLog = show.has('logs');
     if (!isLog && !show.has('entries')) return [];
     const writes = member.log.filter(({ label }) => written.has(label)).slice(isLog ? -2 : -1);
-    const last = member.log.at(-1);
-    const behind = show.has('empty') && writes.length > 0 && last?.kind === 'empty' ? [last] : [];
+    const behind = member.log
+      .filter(({ kind, index }) => kind === 'empty' && index > (writes[0]?.index ?? Infinity))
+      .slice(0, show.has('empty') ? 1 : 0);
     // In a log it matters who knows of a commit.
     const rows = isLog
       ? [writes.map(({ label, index }) => ({ text: label, uncommitted: index > member.commit }))]
@@ -33,7 +34,7 @@ export function valuesIn({ world, show, size, texts, isLarge = false }: Holding,
           {
             text: `${cell.label || texts.stage.empty} ${texts.stage.term(cell.term)}`,
             uncommitted: !isCommitted(cell),
-            isLost: isReplaced(cell, world),
+            isLost: isLost(cell, world),
           },
         ]);
     const side = at.y > middle ? 1 : -1;
@@ -45,11 +46,16 @@ export function valuesIn({ world, show, size, texts, isLarge = false }: Holding,
   };
 }
 
-/** An entry of a newer term is committed in its place. */
-function isReplaced({ index, term }: LogCell, world: RaftWorld): boolean {
+/** A write has had its `ok`, and an entry of a newer term is committed in its place. */
+function isLost({ index, term, label }: LogCell, world: RaftWorld): boolean {
   const isCommitted = committedIn(world);
-  return world.members.some(({ log }) =>
-    log.some((cell) => cell.index === index && cell.term > term && isCommitted(cell)),
+  return (
+    world.clients.some(({ operations }) =>
+      operations.some((one) => one.label === `put ${label}` && one.outcome === 'ok'),
+    ) &&
+    world.members.some(({ log }) =>
+      log.some((cell) => cell.index === index && cell.term > term && isCommitted(cell)),
+    )
   );
 }
 
@@ -58,7 +64,7 @@ export function withLoss(box: BoxMark, { world, texts }: Holding): BoxMark {
   const asked = world.clients.find(({ id }) => id === box.id)?.operations.at(-1)?.label;
   const cells = world.members.flatMap(({ log }) => log);
   const own = cells.findLast(({ label }) => `put ${label}` === asked);
-  if (box.outcome !== 'ok' || own === undefined || !isReplaced(own, world)) return box;
+  if (own === undefined || !isLost(own, world)) return box;
   return {
     ...box,
     words: box.words.map((line) =>
@@ -76,7 +82,9 @@ export function valueWidth(text: string, isLarge: boolean): number {
 type Final = (cell: LogCell) => boolean | null;
 
 function writesIn({ clients }: RaftWorld, isLatest: boolean): ReadonlySet<string> {
-  const labels = clients.flatMap(({ operations }) => operations.slice(isLatest ? -1 : 0).map(({ label }) => label));
+  const labels = clients.flatMap(({ operations }) =>
+    operations.slice(isLatest ? -1 : 0).map(({ label }) => label),
+  );
   return new Set(labels.flatMap((label) => (label.startsWith('put ') ? [label.slice(4)] : [])));
 }
 

@@ -211,7 +211,11 @@ function divergence(world: ClusterWorld, lab: LabSpec, lane: LaneSpec, at: Micro
 }
 
 /** What was acknowledged and stands in no running replica, or only in the first. */
-function durability(world: ClusterWorld, lab: LabSpec, lane: LaneSpec): Pick<LaneView, 'durability' | 'alone'> {
+function durability(
+  world: ClusterWorld,
+  lab: LabSpec,
+  lane: LaneSpec,
+): Pick<LaneView, 'durability' | 'alone'> {
   if (lab.workload.adds === null) return { durability: null, alone: 0 };
   const protocol = protocolOfLane(lane);
   // The last replica that has each element.

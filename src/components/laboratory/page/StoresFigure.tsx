@@ -56,7 +56,10 @@ function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
     const trail = latency === null || answered === null ? [] : [{ latency, answered }];
     return {
       ...lane,
-      title: { ...lane.title, [lang]: `${lane.title[lang]}: ${printMillis(median ?? latency ?? 0)}, ${printShare(answered ?? 0)}${stale ? ` ${someOld}` : ''}` },
+      title: {
+        ...lane.title,
+        [lang]: `${lane.title[lang]}: ${printMillis(median ?? latency ?? 0)}, ${printShare(answered ?? 0)}${stale ? ` ${someOld}` : ''}`,
+      },
       point: { ...lane.point, latency: median ?? latency, trail },
     };
   });

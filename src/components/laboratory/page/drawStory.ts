@@ -37,37 +37,14 @@ function drawPlaces(root: Layer, { places, distances, rules }: StoryMarks): void
     .call(attrs, { d: ({ from, to }) => `M${from} 0H${to}` });
 }
 
-/** The way that a message has come, brighter towards it. */
+/** The way that a message has come. */
 function drawWays(root: Layer, ways: readonly WayMark[]): void {
-  const groups = root
-    .selectAll<SVGGElement, WayMark>('g')
-    .data(ways, ({ id }) => id)
-    .join((enter) => {
-      const group = enter.append('g');
-      const gradient = group
-        .append('linearGradient')
-        .attr('gradientUnits', 'userSpaceOnUse')
-        .attr('id', ({ id }) => trailOf(id));
-      gradient.append('stop').attr('class', 'gone');
-      gradient.append('stop').attr('class', 'here').attr('offset', 1);
-      group.append('path');
-      return group;
-    })
-    .call(attrs, { class: ({ look }) => `way ${look}` });
-  groups.select('linearGradient').call(attrs, {
-    x1: ({ start }) => start.x,
-    y1: ({ start }) => start.y,
-    // A box without any height or width has no gradient.
-    x2: ({ start, head }) => (head.x === start.x ? head.x + 1 : head.x),
-    y2: ({ head }) => head.y,
-  });
-  groups.select('path').call(attrs, {
-    d: ({ path }) => path,
-    stroke: ({ id, look }) => (look === 'landed' ? null : `url(#${trailOf(id)})`),
-  });
+  root
+    .selectAll('path')
+    .data(ways)
+    .join('path')
+    .call(attrs, { class: ({ look }) => `way ${look}`, d: ({ path }) => path });
 }
-
-const trailOf = (id: string) => `trail-${id.replaceAll('/', '-')}`;
 
 /** Messages stand above machines and readers. */
 function drawHeads(root: Layer, ways: readonly WayMark[]): void {

@@ -113,13 +113,13 @@ export function layoutStory(input: StoryInput): StoryMarks {
       ? staleOf(lane, words)
       : null;
   const lost = lane.durability?.lost ?? 0;
-  const pitch = isSmall ? 10 : 18;
+  const pitch = isSmall ? 8 : 16;
   return {
     ...strip,
     nodes,
     pile: Array.from({ length: show.has('alone') ? lost + lane.alone : 0 }, (_write, i) => ({
       x: (nodes[0]?.x ?? 0) + pitch * (1 - (i % PILE)),
-      y: measures.fact + pitch * (Math.floor(i / PILE) + (isSmall ? 1.5 : -1.5)),
+      y: measures.fact + pitch * (Math.floor(i / PILE) + (isSmall ? 1.5 : -0.75)),
       text: i < lost ? '×' : '■',
       tone: i < lost ? 'bad' : 'plain',
     })),

@@ -13,7 +13,6 @@ export interface WayMark {
   readonly look: 'asks' | 'tells' | 'died' | 'landed';
   /** As far as it has come. */
   readonly path: string;
-  readonly start: Point;
   readonly head: Point;
   readonly text: string;
   /** Of the capsule around the words. */
@@ -70,7 +69,6 @@ export function layoutWays(input: WaysInput): WayMark[] {
         id: flight.id,
         look: dropped !== null ? 'died' : isQuestion(flight) ? 'asks' : 'tells',
         path: pathTo(way, come),
-        start: way.from,
         head: pointAt(way, come),
         text,
         width: text === '' ? 0 : widthOf(text),
@@ -89,7 +87,6 @@ function comeWay(flight: FlightView, input: WaysInput): WayMark | null {
     id: flight.id,
     look: 'landed',
     path: pathTo(way, 1),
-    start: way.from,
     head: pointAt(way, 0.5),
     text: time,
     width: widthOf(time),
@@ -165,7 +162,10 @@ function isQuestion({ type, label }: FlightView): boolean {
 
 /** A machine says that it has a write, in each protocol's word. */
 export function isConfirmation({ type, label, reject }: FlightView): boolean {
-  return !reject && (['AppResp', 'Appended', 'ACK', 'HINTED'].includes(type) || (type === 'Vote' && !label));
+  return (
+    !reject &&
+    (['AppResp', 'Appended', 'ACK', 'HINTED'].includes(type) || (type === 'Vote' && !label))
+  );
 }
 
 /** What a message carries, as the sentence calls it; '' = a plain dot. */
