@@ -138,7 +138,7 @@ lesson:
             ko: "`disk=ssd`가 필요해요. 하나만 어긋나도 빠져요."
         - text: { en: It is ruled out, ko: 아예 빠져요 }
           if: { fact: left, equals: 3 }
-  # A search takes a millisecond. It is told in four steps, before its result is stored.
+  # A search takes a millisecond. It is told in three steps, before its result is stored.
   - stop: { moment: chosen, plus: 10us }
     answers: true
     show: [nodes, waiting, needs, verdicts]
@@ -149,13 +149,6 @@ lesson:
       - en: Those that remain are the feasible nodes.
         ko: 남은 노드가 피지블 노드예요.
         when: { moment: chosen, plus: 10us }
-    noteRef: S1
-  - stop: { moment: chosen, plus: 15us }
-    clauses:
-      - en: "An admin has closed node-b1 to new pods: a cordon."
-        ko: "node-b1은 관리자가 새 파드를 막았어요. 코든이에요."
-      - en: "cp-1 bears a “keep out” sign: a taint."
-        ko: "cp-1에는 출입 금지 표시인 테인트가 있어요."
     noteRef: S1
   - stop: { moment: bound }
     show: [nodes, waiting, needs, verdicts, totals]
@@ -204,7 +197,10 @@ lesson:
     show: [nodes, waiting, needs, verdicts, message]
     clauses:
       - en: It waits as Pending, and its event counts the reasons.
-        ko: Pending으로 기다리는 동안 이벤트가 이유를 세어 알려 줘요.
+        ko: Pending으로 기다리고, 이벤트가 이유를 세요.
+        when: { moment: told }
+      - en: A taint is a “keep out” sign; a cordon closes a node.
+        ko: 테인트는 출입 금지 표시, cordon은 노드 닫기예요.
         when: { moment: told }
     noteRef: S1
 closing:

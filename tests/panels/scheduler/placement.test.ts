@@ -127,7 +127,7 @@ describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
 });
 
 test('each part of the message lights as many nodes as it counts', () => {
-  const { marks } = stepOf('feasible', 7);
+  const { marks } = stepOf('feasible', 6);
   const parts = marks().filter(({ is }) => is?.entity.startsWith('fragment-'));
   const counts = parts.map(({ is, words }) => [
     Number.parseInt(words?.[0]?.text ?? '', 10),
@@ -185,7 +185,7 @@ test('a pod that is sent away says by whom', () => {
 });
 
 test('a pod is seen on its way to its node', () => {
-  const { film, marks } = stepOf('feasible', 5);
+  const { film, marks } = stepOf('feasible', 4);
   const [from = 0, to = 0] = film.paced.times.slice(-2);
   const instant = film.shot((from + to) / 2);
   const { objects, share } = instant.glide ?? expect.fail('nothing glides');
