@@ -91,6 +91,7 @@ const SIDE_A = [
 const MAJORITY = 80 * MILLI;
 
 export const ETCD: LaneView = {
+  alone: 0,
   kind: 'lane',
   id: 'lab/etcd',
   order: 0,
