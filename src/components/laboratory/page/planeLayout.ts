@@ -205,45 +205,53 @@ interface LabelPlace {
   readonly label: Label;
 }
 
-function placesBeside(x: number, y: number, lines: readonly string[]): readonly LabelPlace[] {
+/** Words whose upper edge is at `top`: right of `x` (`way` 1), left of it (-1), or around it (0). */
+function placeAt(
+  lines: readonly string[],
+  way: number,
+  x: number,
+  top: number,
+  leader: string | null = null,
+): LabelPlace {
   const width = Math.max(...lines.map(textWidth));
+  return {
+    here: box(x + ((way - 1) * width) / 2, top, width, lines.length * LINE),
+    label: {
+      x,
+      y: top + 11,
+      anchor: way > 0 ? 'start' : way < 0 ? 'end' : 'middle',
+      lines,
+      leader,
+    },
+  };
+}
+
+function placesBeside(x: number, y: number, lines: readonly string[]): readonly LabelPlace[] {
   const height = lines.length * LINE;
-  const places = [
-    { anchor: 'start', x: x + 12, y: y - height / 2, left: x + 12 },
-    { anchor: 'end', x: x - 12, y: y - height / 2, left: x - 12 - width },
-    { anchor: 'start', x: x + 10, y: y + 9, left: x + 10 },
-    { anchor: 'end', x: x - 10, y: y + 9, left: x - 10 - width },
-    { anchor: 'start', x: x + 10, y: y - 9 - height, left: x + 10 },
-    { anchor: 'end', x: x - 10, y: y - 9 - height, left: x - 10 - width },
-    { anchor: 'middle', x, y: y + 12, left: x - width / 2 },
-    { anchor: 'middle', x, y: y - 12 - height, left: x - width / 2 },
-  ] as const;
-  return places.map(({ anchor, x, y, left }) => ({
-    here: box(left, y, width, height),
-    label: { x, y: y + 11, anchor, lines, leader: null },
-  }));
+  const both = (dx: number, top: number) =>
+    [1, -1].map((way) => placeAt(lines, way, x + way * dx, top));
+  return [
+    ...both(12, y - height / 2),
+    ...both(10, y + 9),
+    ...both(10, y - 9 - height),
+    placeAt(lines, 0, x, y + 12),
+    placeAt(lines, 0, x, y - 12 - height),
+  ];
 }
 
 /** Further aside, tied to the point by a line. */
 function placesAway(x: number, y: number, lines: readonly string[]): readonly LabelPlace[] {
-  const width = Math.max(...lines.map(textWidth));
-  const height = lines.length * LINE;
-  const sides = [
-    { anchor: 'start', way: 1, left: 0 },
-    { anchor: 'end', way: -1, left: -width },
-  ] as const;
   return UP.flatMap((dy) =>
-    sides.flatMap(({ anchor, way, left }) =>
-      ASIDE.map((dx) => ({
-        here: box(x + way * dx + left, y + dy - height / 2, width, height),
-        label: {
-          x: x + way * dx,
-          y: y + dy - height / 2 + 11,
-          anchor,
+    [1, -1].flatMap((way) =>
+      ASIDE.map((dx) =>
+        placeAt(
           lines,
-          leader: `M${x} ${y}L${x + way * (dx - 4)} ${y + dy}`,
-        },
-      })),
+          way,
+          x + way * dx,
+          y + dy - (lines.length * LINE) / 2,
+          `M${x} ${y}L${x + way * (dx - 4)} ${y + dy}`,
+        ),
+      ),
     ),
   );
 }
