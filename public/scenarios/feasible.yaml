@@ -154,8 +154,8 @@ lesson:
     show: [nodes, waiting, needs, verdicts, totals]
     lasts: 2600ms
     clauses:
-      - en: They get points.
-        ko: 이 노드들은 점수를 받아요.
+      - en: The feasible ones get points, more for more room.
+        ko: 남은 노드는 여유가 많을수록 점수가 높아요.
         when: { moment: chosen, plus: 20us }
       - en: The best one gets the pod.
         ko: 가장 높은 노드가 파드를 받아요.
@@ -197,7 +197,10 @@ lesson:
     show: [nodes, waiting, needs, verdicts, message]
     clauses:
       - en: It waits as Pending, and its event counts the reasons.
-        ko: Pending으로 기다리는 동안 이벤트가 이유를 세어 알려 줘요.
+        ko: Pending으로 기다리고, 이벤트가 이유를 세요.
+        when: { moment: told }
+      - en: A taint is a “keep out” sign; a cordon closes a node.
+        ko: 테인트는 출입 금지 표시, cordon은 노드 닫기예요.
         when: { moment: told }
     noteRef: S1
 closing:

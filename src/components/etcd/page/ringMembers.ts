@@ -56,6 +56,8 @@ export interface ValueMark extends Point {
   readonly text: string;
   readonly width: number;
   readonly uncommitted: boolean;
+  /** It had its `ok`, and another entry is committed in its place. */
+  readonly isLost?: boolean;
 }
 
 const CELL = 24;
