@@ -11,7 +11,7 @@ import { nameOfSelection } from '../store/selection';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
 import { fetchTheRest } from '../ui/later';
-import { onResize, zoomOf } from '../ui/pageLayout';
+import { browserZoom, onResize, zoomOf } from '../ui/pageLayout';
 import { fetchPanelCode } from '../ui/panelCode';
 import { App } from './App';
 import { roleOf } from './classroom/role';
@@ -175,7 +175,7 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
     put('data-motion', view.reducedMotion ? 'reduced' : 'full');
     put('data-page', place.page);
     // Browsers that do not tell the zoom measure in other ways under it.
-    const zoom = 'currentCSSZoom' in root ? zoomOf(width, height, view.theme, place.page) : 1;
+    const zoom = 'currentCSSZoom' in root ? zoomOf(width, height, view.theme, place.page, own) : 1;
     if (root.style.getPropertyValue('--zoom') !== String(zoom))
       root.style.setProperty('--zoom', String(zoom));
     put('data-time', String(instant.at));
@@ -183,12 +183,15 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
     put('data-busy', String(playback.state === 'seeking' || isOpening(place.page, playback.state)));
   }
   // Asking the window for its size may lay the page out, so it is not asked with every frame.
-  let { innerWidth: width, innerHeight: height } = window;
-  onResize(() => {
-    ({ innerWidth: width, innerHeight: height } = window);
+  let width: number;
+  let height: number;
+  let own: number;
+  function measure(): void {
+    [width, height, own] = [innerWidth, innerHeight, browserZoom()];
     write(store.getState());
-  });
-  write(store.getState());
+  }
+  onResize(measure);
+  measure();
   return store.subscribe(write);
 }
 

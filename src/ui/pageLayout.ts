@@ -23,11 +23,23 @@ export function layoutOf(width: number, theme: Theme, height = LOW): Layout {
 /** The largest windows in which a page is laid out as it is. No media query of that page lies above them. */
 const LARGEST = { wall: [1366, 768], lesson: [1440, 900], desk: [1920, 1080] } as const;
 
-/** By how much everything is enlarged in a window of this size, in CSS pixels; never less than 1. */
-export function zoomOf(width: number, height: number, theme: Theme, page: string): number {
+/**
+ * The browser's own zoom, where it can be told: Chromium and Safari measure the window's outside without it. Borders
+ * and a docked panel take away from one side only, or little. Otherwise, and in a frame, 1.
+ */
+export function browserZoom(): number {
+  const zoom = Math.min(outerWidth / innerWidth, outerHeight / innerHeight);
+  return top === window && zoom > 1.2 ? zoom : 1;
+}
+
+/**
+ * By how much everything is enlarged in a window of this size, in CSS pixels; never less than 1. What the browser's
+ * zoom (`own`) has enlarged, up to twice, is not taken back.
+ */
+export function zoomOf(width: number, height: number, theme: Theme, page: string, own = 1): number {
   const isWall = theme === 'projector' && (page === 'lesson' || page === 'stage');
   const [wide, high] = LARGEST[isWall ? 'wall' : page === 'lesson' ? 'lesson' : 'desk'];
-  return Math.max(1, Math.min(width / wide, height / high));
+  return Math.max(1, Math.min(own, 2) * Math.min(width / wide, height / high));
 }
 
 export function variantOf(layout: Layout): Variant {

@@ -1,12 +1,5 @@
-import {
-  type CSSProperties,
-  type RefObject,
-  useLayoutEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react';
-import { onResize } from './pageLayout';
+import { type RefObject, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { browserZoom, onResize } from './pageLayout';
 
 interface Size {
   readonly width: number;
@@ -33,17 +26,22 @@ export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>,
 }
 
 /** The least height in which a sentence, a picture and the buttons have room. */
-const SLIDE = 640;
-/** Unless it is a frame or a phone, a window this low was zoomed by somebody who wants larger letters: it scrolls. */
-const LEAST = 0.85;
+export const SLIDE = 640;
+/** At a desk no slide is drawn smaller than 0.85. */
+const LEAST = 544;
+/** The least height in which a narrow page has room for its options under its picture. */
+const UPRIGHT = 844;
 
-/** The style of a page that is drawn smaller as a whole in a lower window, like a slide. */
-export function useSlide(): CSSProperties | undefined {
-  const zoom = useSyncExternalStore(onResize, () => {
-    const isGiven = window.top !== window || window.matchMedia('(pointer: coarse)').matches;
-    return Math.max(isGiven ? 0 : LEAST, Math.min(1, window.innerHeight / SLIDE));
+/**
+ * By how much a lesson is drawn smaller as a whole in a low window, like a slide; 1 = it fits. 0 = it scrolls instead:
+ * somebody has zoomed for larger letters, or its options would lie on its picture. A frame never scrolls.
+ */
+export function useSlide(): number {
+  return useSyncExternalStore(onResize, () => {
+    const least = innerWidth < 640 ? UPRIGHT : matchMedia('(pointer: coarse)').matches ? 0 : LEAST;
+    const scrolls = top === window && (innerHeight < least || browserZoom() > 1);
+    return scrolls ? 0 : Math.min(1, innerHeight / SLIDE);
   });
-  return zoom < 1 ? { zoom, height: SLIDE } : undefined;
 }
 
 /** Where an element is, in the pixels that it is laid out in: on a slide or a wall these are not the window's. */

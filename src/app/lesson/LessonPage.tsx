@@ -1,4 +1,5 @@
 import './lessonPage.css';
+import './scrolling.css';
 import {
   type MouseEvent,
   type RefObject,
@@ -15,7 +16,7 @@ import { changeView } from '../../store/store';
 import { otherLang } from '../../store/view';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { useSize, useSlide } from '../../ui/size';
+import { SLIDE, useSize, useSlide } from '../../ui/size';
 import { nextLesson } from '../gallery/lessonPath';
 import type { CatalogueEntry } from '../gallery/library';
 import { browserClock } from '../playback/drawingLoop';
@@ -111,6 +112,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const selection = useOrreryState((state) => nameOfSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
   const slide = useSlide();
+  const zoom = box ? 1 : slide;
   const [still, setStill] = useState<Still | null>(null);
   const asks = (figure === null ? null : figureOf(figure))?.asks ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
@@ -138,7 +140,11 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
     // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
-    <div className="lesson-page" style={box ? undefined : slide} onClick={letGo}>
+    <div
+      className={zoom ? 'lesson-page' : 'lesson-page scrolls'}
+      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
+      onClick={letGo}
+    >
       {!box && <LessonBar />}
       <Notice />
       <Told />

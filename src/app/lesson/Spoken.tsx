@@ -1,9 +1,9 @@
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Lang } from '../../store/view';
 import { useOrreryState } from '../../ui/orrery';
 import { MarkTables } from '../shell/MarkTables';
-import { useOutlines } from './outlines';
-import { useScreen } from './watching';
+import { useOutlines } from '../shell/outlines';
+import { useScreen, useWatching } from './watching';
 
 /** Milliseconds for which the stage has to stand still: options, verdict and figure come one after the other. */
 const STILL = 200;
@@ -19,7 +19,20 @@ export default function Spoken() {
   const lang = useOrreryState(({ view }) => view.lang);
   const step = useScreen((screen) => screen.step);
   const isOver = useScreen(({ state }) => state === 'over');
-  useOutlines();
+  const { screen } = useWatching().screening;
+  useOutlines(
+    useCallback(
+      (onStill) =>
+        screen.subscribe(({ shot }, old) => {
+          if (shot !== old.shot && old.shot !== null) onStill();
+        }),
+      [screen],
+    ),
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence.
+  useEffect(() => {
+    document.querySelector('.lesson-page.scrolls')?.scrollIntoView();
+  }, [step]);
   const [said, setSaid] = useState({ step, lines: [] as readonly string[] });
   /** What the picture held when it was last told of. */
   const known = useRef<readonly string[]>([]);

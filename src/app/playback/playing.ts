@@ -34,6 +34,8 @@ interface Parts {
 
 /** A frame that took longer than this slows the run down instead of making it leap. */
 const tickSecondsMax = 0.1;
+/** With less motion nothing glides: the run goes on in stills, each of which stands so long. */
+const stillSeconds = 0.5;
 
 export function createPlaying({ store, clock, courier, onLessonStop }: Parts): Playing {
   let scrubbing = false;
@@ -50,10 +52,11 @@ export function createPlaying({ store, clock, courier, onLessonStop }: Parts): P
     const line = courier();
     if (playback.state !== 'playing' || run === null || line === null || scrubbing) return;
     owed += passed;
-    if (line.busy) return;
+    const wait = view.reducedMotion ? stillSeconds : 0;
+    if (line.busy || owed < wait) return;
     rests = !rests && isCrowded(store.getState());
     if (rests) return;
-    const played = Math.min(owed, tickSecondsMax);
+    const played = Math.min(owed, wait + tickSecondsMax);
     tellPlayback(store, { type: 'MEASURED', factor: meter.note(owed, played) });
     owed = 0;
     const goal = Math.min(

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import type { EventShape, EventView } from '../../components/contract';
 import { metAt } from '../../store/marks';
 import { isPlaying } from '../../store/playback';
@@ -9,6 +9,7 @@ import { printTime } from '../../ui/narration';
 import { useOrrery } from '../../ui/orrery';
 import { placeOf } from '../lesson/segments';
 import { MarkTables } from './MarkTables';
+import { useOutlines } from './outlines';
 
 const quietMillis = 2000;
 
@@ -17,6 +18,16 @@ export default function Announcer() {
   const say = useSay();
   const { store } = useOrrery();
   const [said, setSaid] = useState('');
+  useOutlines(
+    useCallback(
+      (onStill) =>
+        store.subscribe(({ instant, run }, old) => {
+          const hasMoved = instant.at !== old.instant.at || instant.step !== old.instant.step;
+          if (hasMoved && run?.input === old.run?.input) onStill();
+        }),
+      [store],
+    ),
+  );
   useEffect(() => {
     let heard = store.getState();
     let spokenAt = Number.NEGATIVE_INFINITY;

@@ -138,7 +138,7 @@ export function Plot(props: Props) {
   const scrub = useScrub({
     timeAt: (x) => Math.floor(drawn.axis.toTime(x, drawn.plotWidth)),
     playheadX,
-    pickAt: (x, y) => targetAt(drawn, signs, x, y),
+    pickAt: (x, y, reach) => targetAt(drawn, signs, x, y, reach),
     onPick: pick,
     onScrub: (phase, time) => props.onScrub(phase, time),
   });

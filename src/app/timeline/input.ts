@@ -11,7 +11,7 @@ interface ScrubInput {
   /** Where the playhead stands. */
   playheadX: number;
   /** What a press without movement would pick; null lets the press scrub at once. */
-  pickAt(x: number, y: number): string | null;
+  pickAt(x: number, y: number, reach: number): string | null;
   onPick(target: string): void;
   onScrub(phase: ScrubPhase, at: number): void;
 }
@@ -29,7 +29,6 @@ interface Gesture {
 
 /** A hand that wants to click still moves this far. */
 const SLOP = 4;
-const GRIP_REACH = 16;
 
 /** Drag to scrub, press a mark to pick it. The gesture lives in a ref: it redraws nothing. */
 export function useScrub(input: ScrubInput) {
@@ -49,8 +48,10 @@ export function useScrub(input: ScrubInput) {
       if (event.button !== 0 || gesture.current !== null) return;
       const { x, y } = position(event);
       const offset = x - input.playheadX;
-      const isHandle = Math.abs(offset) <= GRIP_REACH && y < 18;
-      const picked = isHandle ? null : input.pickAt(x, y);
+      // Half a target, in pixels.
+      const reach = event.pointerType === 'touch' ? 22 : 16;
+      const isHandle = Math.abs(offset) <= reach && y < 18;
+      const picked = isHandle ? null : input.pickAt(x, y, reach);
       const held: Gesture = {
         pointer: event.pointerId,
         pressedAt: x,

@@ -20,26 +20,31 @@ export function branchOf(target: Target | null): string | null {
   return target?.startsWith('branch/') === true ? target.slice(7) : null;
 }
 
-/** A flag or a question mark is taken this far from its middle. */
+/** So near its middle a flag or a question mark goes before any mark. */
 const SIGN_REACH = 11;
 
+/** Marks are small, so the nearest one is taken within half a target: `reach` pixels, 22 for a finger. */
 export function targetAt(
   drawn: Layout,
   signs: readonly Sign[],
   x: number,
   y: number,
+  reach = 16,
 ): Target | null {
   const { frame, ghosts, plotWidth } = drawn;
-  const near = signs
-    // A flag flies to the right of its pole.
-    .map((sign) => ({ sign, aside: Math.abs(x - sign.x - (sign.kind === 'bookmark' ? 3 : 0)) }))
-    .filter(({ sign, aside }) => aside <= SIGN_REACH * frame.scale && Math.abs(y - sign.y) <= 9)
-    .sort((one, other) => one.aside - other.aside)[0];
-  if (near !== undefined) return `sign/${near.sign.key}`;
+  // A flag flies to the right of its pole.
+  const asideOf = (sign: Sign) => Math.abs(x - sign.x - (sign.kind === 'bookmark' ? 3 : 0));
+  const signWithin = (aside: number, above: number) => {
+    const near = signs.filter((sign) => asideOf(sign) <= aside && Math.abs(y - sign.y) <= above);
+    const sign = least(near, asideOf);
+    return sign === undefined ? null : `sign/${sign.key}`;
+  };
+  const sign = signWithin(SIGN_REACH * frame.scale, 9);
+  if (sign !== null) return sign;
   const ghost = ghosts.find((row) => Math.abs(y - row.y) <= 6 && x >= 0 && x <= plotWidth);
   if (ghost !== undefined) return `branch/${ghost.name}`;
-  const mark = markAt(drawn, x, y);
-  return mark === null ? null : `event/${mark.event.id}`;
+  const mark = markAt(drawn, x, y, reach);
+  return mark === null ? signWithin(reach, reach) : `event/${mark.event.id}`;
 }
 
 /** The target to which an arrow key moves the focus. */
@@ -72,25 +77,13 @@ export function neighbour(
   return nearestStop(stops, name, key)?.target ?? null;
 }
 
-/** Marks are small, so the pointer takes the nearest one within half a comfortable target. */
-const REACH = 16;
-
-export function markAt({ marks, frame }: Layout, x: number, y: number): Mark | null {
-  const last = frame.rows.at(-1) ?? 0;
-  if (y < (frame.rows[0] ?? 0) - REACH || y > last + Math.max(frame.pitch, 12) / 2) return null;
-  let best: Mark | null = null;
-  let least = REACH;
-  for (const mark of marks) {
-    const aside = Math.max(0, mark.x - x, x - mark.x - mark.width);
-    if (aside > REACH) continue;
-    // Rows lie closer than columns: a wrong row is worse than a few pixels aside.
-    const distance = Math.hypot(aside, 1.6 * (mark.y - y)) + (mark.event.visible ? 0 : 4);
-    if (distance < least) {
-      best = mark;
-      least = distance;
-    }
-  }
-  return best;
+export function markAt({ marks }: Layout, x: number, y: number, reach = 16): Mark | null {
+  const asideOf = (mark: Mark) => Math.max(0, mark.x - x, x - mark.x - mark.width);
+  const near = marks.filter((mark) => Math.max(asideOf(mark), Math.abs(mark.y - y)) <= reach);
+  // Rows lie closer than columns: a wrong row is worse than a few pixels aside.
+  const distance = (mark: Mark) =>
+    Math.hypot(asideOf(mark), 1.6 * (mark.y - y)) + (mark.event.visible ? 0 : 4);
+  return least(near, distance) ?? null;
 }
 
 export type Arrow = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
