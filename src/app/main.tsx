@@ -175,7 +175,8 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
     put('data-motion', view.reducedMotion ? 'reduced' : 'full');
     put('data-page', place.page);
     // Browsers that do not tell the zoom measure in other ways under it.
-    const zoom = 'currentCSSZoom' in root ? zoomOf(width, height, view.theme, place.page, own) : 1;
+    const zoom =
+      'currentCSSZoom' in root ? zoomOf(width, height, view.theme, place.page, zoomed) : 1;
     if (root.style.getPropertyValue('--zoom') !== String(zoom))
       root.style.setProperty('--zoom', String(zoom));
     put('data-time', String(instant.at));
@@ -185,9 +186,9 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
   // Asking the window for its size may lay the page out, so it is not asked with every frame.
   let width: number;
   let height: number;
-  let own: number;
+  let zoomed: number;
   function measure(): void {
-    [width, height, own] = [innerWidth, innerHeight, browserZoom()];
+    [width, height, zoomed] = [innerWidth, innerHeight, browserZoom()];
     write(store.getState());
   }
   onResize(measure);

@@ -32,14 +32,15 @@ import { createMoves, keepGuesses } from './moves';
 import { Numbers } from './Numbers';
 import { Options } from './Options';
 import { Picture } from './Picture';
-import { besideEnd, sharesOf } from './room';
+import { besideEnd, sharesOf, variantOf } from './room';
 import { createScreening } from './screening';
 import { Told } from './Told';
-import { Unknown } from './Unknown';
 import { useScreen, useWatching, type Watching, WatchingContext, watchingIn } from './watching';
 
 // It brings the words for every reason along.
 const LessonCard = part(() => import('./LessonCard'));
+// Only a phone has it.
+const Unknown = part(() => import('./Unknown'));
 // It brings the study note along, once the first picture stands.
 const End = part(() => import('./End'));
 
@@ -141,7 +142,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
     // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
     // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
     <div
-      className={zoom ? 'lesson-page' : 'lesson-page scrolls'}
+      className={zoom ? 'lesson-page' : 'lesson-page overlong'}
       style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
       onClick={letGo}
     >
@@ -161,7 +162,9 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
             <Picture size={shares.size} room={shares.room} still={still} />
             <Options stage={stage} size={size} aside={shares.aside} asks={asks} />
             <Candidates stage={stage} size={size} />
-            <Unknown stage={stage} size={size} aside={shares.aside} />
+            {variantOf(size.width, false) === 'article' && (
+              <Unknown stage={stage} size={size} aside={shares.aside} />
+            )}
             {selection !== null && (
               <LessonCard key={selection} selection={selection} stage={stage} size={size} />
             )}

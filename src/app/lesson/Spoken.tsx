@@ -31,7 +31,7 @@ export default function Spoken() {
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence.
   useEffect(() => {
-    document.querySelector('.lesson-page.scrolls')?.scrollIntoView();
+    document.querySelector('.lesson-page.overlong')?.scrollIntoView();
   }, [step]);
   const [said, setSaid] = useState({ step, lines: [] as readonly string[] });
   /** What the picture held when it was last told of. */

@@ -3,7 +3,7 @@ import type { Size } from '../../components/panel';
 import { rectOf } from '../../ui/size';
 import type { Rect } from './hanging';
 import { thingAt } from './Options';
-import { type Shares, variantOf } from './room';
+import type { Shares } from './room';
 import { useAsked } from './watching';
 
 interface Props {
@@ -16,10 +16,9 @@ interface Props {
  * On a phone options stand under the picture, too far for lines. A box at the thing that will answer says where to
  * look.
  */
-export function Unknown(props: Props) {
+export default function Unknown(props: Props) {
   const asked = useAsked();
-  const isPhone = variantOf(props.size.width, false) === 'article';
-  if (!isPhone || asked?.state !== 'open' || !asked.ask.at.includes('/')) return null;
+  if (asked?.state !== 'open' || !asked.ask.at.includes('/')) return null;
   return <Box key={asked.index} at={asked.ask.at} {...props} />;
 }
 
