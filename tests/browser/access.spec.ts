@@ -1,7 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { encode } from 'uqr';
-import { expect, expectAccessible, open, ready, snapshot, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  lessonsByFigure,
+  open,
+  ready,
+  snapshot,
+  test,
+} from './support/test';
 
 /** The contract of docs/accessibility.md, and what a hall asks of the page. */
 
@@ -12,15 +19,6 @@ const KUBERNETES = '#/s/apply-journey?t=20s';
 const LABORATORY = '#/s/cap-side-by-side?t=3s';
 const EXPLORED = isFull ? [ETCD, KUBERNETES, LABORATORY] : [ETCD];
 const PAGES = [LESSON, ...EXPLORED, ...(isFull ? ['#/', '#/build'] : [])];
-
-/** One lesson for each figure. */
-function lessonsByFigure(): readonly string[] {
-  const pairs = readdirSync('public/scenarios').flatMap((name) => {
-    const figure = /^figure: (.+)/m.exec(readFileSync(`public/scenarios/${name}`, 'utf8'))?.[1];
-    return figure === undefined ? [] : [[figure, name.replace('.yaml', '')] as const];
-  });
-  return [...new Map(pairs).values()];
-}
 
 async function openStill(page: Page, hash: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -53,7 +51,10 @@ async function listen(page: Page): Promise<() => Promise<readonly string[]>> {
       for (const { type, target, addedNodes } of changes)
         for (const node of type === 'characterData' ? [target] : addedNodes) {
           const element = node instanceof HTMLElement ? node : node.parentElement;
-          if (element?.closest('[aria-live], [role="status"], [role="alert"]') == null) continue;
+          const region = element?.closest('[aria-live], [role="status"], [role="alert"]');
+          if (element == null || region == null || region.ariaLive === 'off') continue;
+          // Orca would speak it apart from the words around it.
+          if (element.querySelector('button') !== null) heard.push('(torn)');
           // biome-ignore lint/performance/useDomNodeTextContent: what is hidden is not heard
           const text = (node === element ? element.innerText : node.textContent) ?? '';
           if (text.trim() !== '') heard.push(text.replace(/\s+/g, ' ').trim());
@@ -101,11 +102,13 @@ for (const id of isFull ? lessonsByFigure() : ['first-election'])
     const tight = (text: string) => text.replaceAll(' ', '');
     for (const one of told)
       expect(all.filter((text) => tight(text).includes(tight(one)))).toHaveLength(1);
+    expect(all).not.toContain('(torn)');
     expect(answers).toBeGreaterThan(0);
     expect(all.filter((text) => /^(Right|Wrong)\./.test(text))).toHaveLength(answers);
     await expect(
       page.getByRole('main').getByRole('heading', { name: 'Try it yourself' }),
     ).toBeVisible();
+    await expect(spoken).toContainText('Try it yourself');
   });
 
 test('2.2.2, 4.1.3: a scene can be paused, and its sentence and its question are heard once each', async ({
@@ -179,7 +182,7 @@ for (const hash of PAGES) {
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
       if (hash !== LESSON) continue;
       // The slide does not take back what the zoom has enlarged.
-      expect(await page.locator('.say').evaluate((say) => say.currentCSSZoom)).toBeCloseTo(0.85);
+      expect(await page.locator('.say').evaluate((say) => say.currentCSSZoom)).toBe(1);
       await page.getByRole('button', { name: 'Show me' }).click({ trial: true });
     }
     await page.keyboard.press('?');
@@ -261,8 +264,8 @@ test('2.1.1, 2.4.1, 2.5.7: skip links lead on, Escape closes a word, and keys do
   await expect(page.locator('[data-announcer]')).toContainText(/\d\ss: \S/);
 });
 
-/** Words in a sentence, the steps' dashes and the timeline have other ways: see the document. */
-const EXEMPT = '.term, .cap-term *, .dots *, [data-panel="timeline"] *';
+/** Words in a sentence are WCAG's own exception; the timeline takes the nearest mark, and has its own test. */
+const EXEMPT = '.term, [data-panel="timeline"] *';
 
 /** Controls in these places that are lower or narrower than so many pixels. */
 function smallerThan(page: Page, least: number, places: string): Promise<readonly string[]> {
@@ -281,16 +284,19 @@ function smallerThan(page: Page, least: number, places: string): Promise<readonl
   );
 }
 
-for (const [least, options, ofLesson] of [
-  [32, {}, '.lesson-page'],
-  [44, { hasTouch: true, viewport: { width: 390, height: 844 } }, '.lesson-bar, .steps, .options'],
+for (const [least, options] of [
+  [32, {}],
+  [44, { hasTouch: true, viewport: { width: 390, height: 844 } }],
 ] as const)
   test.describe(() => {
     test.use(options);
     test(`2.5.8: the controls of a lesson and of Explore have ${least} px`, async ({ page }) => {
       await openStill(page, `${LESSON}&lang=en`);
       await expect(page.locator('[data-option]').first()).toBeVisible();
-      expect(await smallerThan(page, least, ofLesson)).toEqual([]);
+      expect(await smallerThan(page, least, '.lesson-page')).toEqual([]);
+      await press(page, 'ArrowRight');
+      await expect(page.getByRole('button', { name: 'Numbers' })).toBeVisible();
+      expect(await smallerThan(page, least, '.lesson-page')).toEqual([]);
       for (const hash of EXPLORED) {
         await open(page, `${hash}&lang=en`);
         expect(await smallerThan(page, least, '.stage-page')).toEqual([]);
@@ -306,7 +312,11 @@ test('1.1.1, 2.3.3: a still outlines what has changed, and T makes a table of it
   const changed = page.locator('.picture [data-changed]');
   await expect(changed).toHaveCount(0);
   await press(page, 'ArrowRight');
-  await expect(changed.first()).toHaveCSS('outline-width', '2px');
+  await expect(changed.and(page.locator('rect')).first()).toHaveCSS('outline-width', '2px');
+  // What is round is outlined round.
+  const disc = changed.and(page.locator('circle')).first();
+  await expect(disc).toHaveCSS('outline-style', 'none');
+  await expect(disc).toHaveCSS('filter', /drop-shadow/);
   const marks = page.locator('.picture svg [role="button"]');
   const count = await marks.count();
   expect(await changed.count()).toBeLessThan(count);
@@ -319,6 +329,82 @@ test('1.1.1, 2.3.3: a still outlines what has changed, and T makes a table of it
   await press(page, 't');
   await expect(marks.first()).toBeVisible();
 });
+
+test('2.3.3: without motion Explore outlines what has changed, and plays in stills', async ({
+  page,
+}) => {
+  await openStill(page, '#/s/minority-leader?t=0.4s&p=raft&free=1&lang=en');
+  await expect(page.locator('[data-announcer]')).toBeAttached();
+  await expect(page.locator('#stage [data-changed]')).toHaveCount(0);
+  await page.evaluate(() => window.orrery?.seek({ at: 3_000_000 }));
+  await expect(page.locator('#stage [data-state="leader"] [data-changed]').first()).toBeVisible();
+  await page.keyboard.press(' ');
+  const [first = 0, second = 0] = await page.evaluate(async () => {
+    const times = new Set<number>();
+    for (; times.size < 2; await new Promise(requestAnimationFrame))
+      times.add(Number(document.documentElement.dataset.time));
+    return [...times];
+  });
+  // Half a second at this scenario's rate of 0.5; a frame that glides is a fifth of that at most.
+  expect(second - first).toBeGreaterThanOrEqual(250_000);
+});
+
+for (const [width, height] of isFull
+  ? ([
+      [1920, 1080],
+      [1440, 900],
+      [1024, 768],
+    ] as const)
+  : ([[1920, 1080]] as const))
+  test(`1.4.4: at 200 % of ${width}×${height} sentence, options and buttons are twice as large`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openStill(page, `${LESSON}&lang=en`);
+    await expect(page.locator('[data-option]').first()).toBeVisible();
+    const letters = () =>
+      page
+        .locator('.say p, .option, .steps .btn, .lesson-bar h1')
+        .evaluateAll((all) =>
+          all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom),
+        );
+    const before = await letters();
+    // As Chromium zooms: half as many pixels inside, each twice as large, and the same outside.
+    const undo = await page.evaluateHandle(() => {
+      const real = Object.getOwnPropertyDescriptors(window);
+      Object.assign(window, { outerWidth, outerHeight });
+      return () =>
+        void Object.defineProperties(window, {
+          outerWidth: real.outerWidth,
+          outerHeight: real.outerHeight,
+        });
+    });
+    await page.setViewportSize({ width: width / 2, height: height / 2 });
+    await expect(page.locator('.overlong')).toBeVisible();
+    expect(await letters()).toEqual(before);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width / 2);
+    await undo.evaluate((restore) => restore());
+  });
+
+for (const id of isFull ? lessonsByFigure() : ['minority-leader'])
+  test(`1.4.10: at 320 px the options of ${id} cover nothing of its picture`, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 256 });
+    await openStill(page, `#/s/${id}?lang=en`);
+    const asks = page.locator('.track button:has(em)').first();
+    await asks.click();
+    await expect(page.locator('[data-spoken]')).toContainText('You can answer');
+    const covered = await page.evaluate(() => {
+      const top = document.querySelector('.options')?.getBoundingClientRect().top ?? 0;
+      return [...document.querySelectorAll('.picture svg :is(text, .body)')]
+        .filter(
+          (one) =>
+            one.checkVisibility({ opacityProperty: true }) &&
+            one.getBoundingClientRect().bottom > top,
+        )
+        .map((one) => one.textContent);
+    });
+    expect(covered).toEqual([]);
+  });
 
 // Only Kubernetes has such panels, and its runs take their time.
 for (const panel of isFull ? ['placement', 'heartbeats'] : [])

@@ -11,8 +11,8 @@ const STILL = 200;
 const MOST = 4;
 
 /**
- * What a screen reader hears behind the sentence, once a scene is over: the verdict, what can be answered, and what
- * has changed in the picture. It is read off the stage, so it cannot differ from what is seen, whatever the figure.
+ * What a screen reader hears behind the sentence, once a scene is over: the verdict, what has changed in the picture,
+ * and what can be answered. It is read off the stage, so it cannot differ from what is seen, whatever the figure.
  * The outlines of less motion and the table of `T` are read off it too, and are fetched with this.
  */
 export default function Spoken() {
@@ -33,7 +33,7 @@ export default function Spoken() {
   useEffect(() => {
     document.querySelector('.lesson-page.overlong')?.scrollIntoView();
   }, [step]);
-  const [said, setSaid] = useState({ step, lines: [] as readonly string[] });
+  const [said, setSaid] = useState({ step, lang, lines: [] as readonly string[] });
   /** What the picture held when it was last told of. */
   const known = useRef<readonly string[]>([]);
   useEffect(() => {
@@ -46,8 +46,12 @@ export default function Spoken() {
       known.current = names;
       // Once for a step: what one selects afterwards speaks in its card.
       picture ||= pictureOf(names, before, lang);
-      const lines = [verdictOn(from, lang), optionsOn(from, lang), picture];
-      setSaid({ step, lines: lines.filter((line) => line !== '') });
+      const parts = [verdictOn(from, lang), picture, optionsOn(from, lang), endOn(from)];
+      setSaid((old) => ({
+        step,
+        lang,
+        lines: withNews(old.step === step && old.lang === lang ? old.lines : [], parts),
+      }));
     }
     let timer = setTimeout(read, STILL, stage);
     const observer = new MutationObserver(() => {
@@ -61,11 +65,58 @@ export default function Spoken() {
     };
   }, [step, isOver, lang]);
   return (
-    <div className="unseen" data-spoken>
-      {said.step === step && said.lines.map((line) => <div key={line}>{line}</div>)}
-      <MarkTables />
-    </div>
+    <>
+      <Echo />
+      <div className="unseen" data-spoken>
+        {said.step === step && said.lines.map((line) => line && <div key={line}>{line}</div>)}
+        <MarkTables />
+      </div>
+    </>
   );
+}
+
+/** What is new becomes one line, in the place of its first part: lines that come together are heard in any order. */
+function withNews(lines: readonly string[], parts: readonly string[]): readonly string[] {
+  const news = parts.filter((part) => part !== '' && !lines.some((line) => line.includes(part)));
+  return parts.map((part, i) => (part === news[0] ? news.join(' ') : (lines[i] ?? '')));
+}
+
+/** Milliseconds after which a screen reader has taken the echo; who reads the page then finds the sentence once. */
+const ECHO = 2000;
+
+/**
+ * The sentence, and later its question, as plain text. From the sentence itself a screen reader would take the words
+ * that can be pressed apart: "A is one running copy. Pod."
+ */
+function Echo() {
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const echo = place.current;
+    const say = echo?.parentElement?.querySelector('.say');
+    if (echo == null || say == null) return;
+    const told = new WeakSet<Node>();
+    function read(): void {
+      for (const sentence of say?.querySelectorAll<HTMLElement>(':scope > p') ?? []) {
+        const clauses = told.has(sentence) ? [] : [...sentence.childNodes];
+        const asks = sentence.querySelector('.asks:not(.later)');
+        const parts = clauses.filter((one) => !(one instanceof Element && one.matches('.asks')));
+        if (asks !== null && !told.has(asks)) parts.push(asks);
+        told.add(sentence).add(asks ?? sentence);
+        if (parts.length === 0) continue;
+        const line = Object.assign(document.createElement('div'), {
+          lang: sentence.lang,
+          textContent: parts.map((one) => one.textContent).join(''),
+        });
+        echo?.append(line);
+        setTimeout(() => line.remove(), ECHO);
+      }
+    }
+    read();
+    const observer = new MutationObserver(read);
+    observer.observe(say, { childList: true, subtree: true });
+    return () => observer.disconnect();
+  }, []);
+  return <div ref={place} className="unseen" />;
 }
 
 const all = (inside: Element, selectors: string) => [...inside.querySelectorAll(selectors)];
@@ -92,6 +143,11 @@ function optionsOn(stage: Element, lang: Lang): string {
     (option, i) => `${i + 1}: ${nameOf(option.querySelector(':scope > span') ?? option)}`,
   );
   return options.length === 0 ? '' : `${texts[lang].options} ${sentences(options)}`;
+}
+
+/** What is offered behind the last step. */
+function endOn(stage: Element): string {
+  return sentences(all(stage, '.end h2').map(nameOf));
 }
 
 function verdictOn(stage: Element, lang: Lang): string {

@@ -54,7 +54,8 @@ export function Told() {
   const langs = second === null ? [lang] : [lang, second];
   return (
     <div id="narration" aria-live="polite">
-      <div ref={box} className="say">
+      {/* It is heard through `Spoken`. */}
+      <div ref={box} className="say" aria-live="off">
         {langs.map((one, i) => (
           // Another sentence is another element: a reader hears it once, whatever turns to ink in it.
           <p

@@ -190,6 +190,19 @@ describe('looking and walking', () => {
     expect(markAt(drawn, put?.x ?? 0, 100)).toBeNull();
   });
 
+  it.each([16, 22])(
+    'takes a mark that stands alone from %i px to every side (WCAG 2.5.8)',
+    (reach) => {
+      for (const mark of drawn.marks) {
+        const alone = { ...drawn, marks: [mark] };
+        const [x, y] = [Math.ceil(mark.x), Math.ceil(mark.y)];
+        expect(markAt(alone, x - reach, y - reach, reach)).toBe(mark);
+        expect(markAt(alone, x + reach - 1, y + reach - 1, reach)).toBe(mark);
+        expect(markAt(alone, x, y + reach + 1, reach)).toBeNull();
+      }
+    },
+  );
+
   it('walks visible marks in order and lanes up and down', () => {
     const cut = `event/${idOf('cut e1 e2 | e3 e4 e5')}`;
     const next = story().events.find(

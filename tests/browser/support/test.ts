@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import {
   type Browser,
@@ -174,6 +174,15 @@ export function snapshot(
         end: { at: number; step: number };
       },
   );
+}
+
+/** One lesson for each figure. */
+export function lessonsByFigure(): readonly string[] {
+  const pairs = readdirSync('public/scenarios').flatMap((name) => {
+    const figure = /^figure: (.+)/m.exec(readFileSync(`public/scenarios/${name}`, 'utf8'))?.[1];
+    return figure === undefined ? [] : [[figure, name.replace('.yaml', '')] as const];
+  });
+  return [...new Map(pairs).values()];
 }
 
 /** At how many moments a drawing is compared with the machine behind it. */
