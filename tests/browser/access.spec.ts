@@ -96,6 +96,7 @@ for (const id of isFull ? lessonsByFigure() : ['first-election'])
         await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
       } else await press(page, 'ArrowRight');
       told.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
+      await expect(page.locator('[data-echo]')).toContainText(told.at(-1)?.slice(0, 30) ?? '');
     }
     const all = await heard();
     // A question begins a line of its own, which is heard as a space.
@@ -121,6 +122,7 @@ test('2.2.2, 4.1.3: a scene can be paused, and its sentence and its question are
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const question = (await page.locator('.say .asks').textContent()) ?? '';
+  await expect(page.locator('[data-echo]')).toContainText('Cut off from');
   expect((await heard()).join()).not.toContain(question);
   await press(page, 'ArrowRight');
   await expect(page.locator('[data-spoken]')).toContainText('You can answer');

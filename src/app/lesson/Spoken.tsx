@@ -82,7 +82,7 @@ function withNews(lines: readonly string[], parts: readonly string[]): readonly 
 }
 
 /** Milliseconds after which a screen reader has taken the echo; who reads the page then finds the sentence once. */
-const ECHO = 2000;
+const ECHO = 10_000;
 
 /**
  * The sentence, and later its question, as plain text. From the sentence itself a screen reader would take the words
@@ -96,6 +96,8 @@ function Echo() {
     if (echo == null || say == null) return;
     const told = new WeakSet<Node>();
     function read(): void {
+      const first = say?.firstElementChild;
+      if (first != null && !told.has(first)) echo?.replaceChildren();
       for (const sentence of say?.querySelectorAll<HTMLElement>(':scope > p') ?? []) {
         const clauses = told.has(sentence) ? [] : [...sentence.childNodes];
         const asks = sentence.querySelector('.asks:not(.later)');
@@ -111,12 +113,19 @@ function Echo() {
         setTimeout(() => line.remove(), ECHO);
       }
     }
-    read();
-    const observer = new MutationObserver(read);
+    // A region that comes with its words is not heard, nor what a move of the focus cuts off.
+    let timer = setTimeout(read, STILL);
+    const observer = new MutationObserver(() => {
+      clearTimeout(timer);
+      timer = setTimeout(read, STILL / 2);
+    });
     observer.observe(say, { childList: true, subtree: true });
-    return () => observer.disconnect();
+    return () => {
+      observer.disconnect();
+      clearTimeout(timer);
+    };
   }, []);
-  return <div ref={place} className="unseen" />;
+  return <div ref={place} className="unseen" data-echo />;
 }
 
 const all = (inside: Element, selectors: string) => [...inside.querySelectorAll(selectors)];
