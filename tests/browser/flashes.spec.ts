@@ -33,9 +33,12 @@ for (const [side, every, area] of isFull
     expect(found).toBe(area);
   });
 
-// The wall has the largest marks and the strongest contrast.
-for (const theme of ['light', 'projector'])
-  for (const id of isFull ? lessonsByFigure() : [])
+// The wall has the largest marks and the strongest contrast; a desk shows more of the two busiest.
+for (const [theme, ids] of [
+  ['projector', lessonsByFigure()],
+  ['light', ['stale-read', 'sloppy-quorum']],
+] as const)
+  for (const id of isFull ? ids : [])
     test(`2.3.1: ${id} (${theme}) flashes in less than WCAG's area at the highest rate`, async ({
       page,
     }) => {
@@ -52,6 +55,5 @@ for (const theme of ['light', 'projector'])
         ),
       );
       test.info().annotations.push({ type: 'flashing pixels', description: String(area) });
-      expect(area).toBeGreaterThan(0);
       expect(area).toBeLessThan(FLASH_LIMIT);
     });

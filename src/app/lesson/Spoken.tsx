@@ -6,7 +6,9 @@ import { useOutlines } from '../shell/outlines';
 import { useScreen, useWatching } from './watching';
 
 /** Milliseconds for which the stage has to stand still: options, verdict and figure come one after the other. */
-const STILL = 200;
+const STILL = 500;
+/** The sentence goes before them: browsers hand on what comes close together in any order. */
+const SOON = 100;
 /** More things than these are not told unasked; all of them are in the picture, by name. */
 const MOST = 4;
 
@@ -113,11 +115,11 @@ function Echo() {
         setTimeout(() => line.remove(), ECHO);
       }
     }
-    // A region that comes with its words is not heard, nor what a move of the focus cuts off.
-    let timer = setTimeout(read, STILL);
+    // A region that comes with its words is not heard.
+    let timer = setTimeout(read, SOON);
     const observer = new MutationObserver(() => {
       clearTimeout(timer);
-      timer = setTimeout(read, STILL / 2);
+      timer = setTimeout(read, SOON);
     });
     observer.observe(say, { childList: true, subtree: true });
     return () => {

@@ -22,6 +22,7 @@ export async function flashingArea(
     shots.push((await camera.send('Page.captureScreenshot', { optimizeForSpeed: true })).data);
   }
   await camera.detach();
+  if (new Set(shots).size < 2) throw new Error('nothing has changed on the screen');
   return page.evaluate(measure, { shots, field: FIELD });
 }
 
