@@ -23,7 +23,6 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react';
-import { flushSync } from 'react-dom';
 
 /** The one file that knows CodeMirror. It is large: import it only from what is fetched later. */
 
@@ -62,14 +61,14 @@ interface Props {
   /** Marked again whenever it is another list; in between the marks move with the text. */
   readonly problems?: readonly CodeProblem[];
   /** `at` is an offset in `text`. */
-  readonly complete?: (text: string, at: number) => Completions | null;
+  readonly complete?: (text: string, at: number) => Promise<Completions | null>;
   readonly hover?: (text: string, at: number) => Hovered | null;
   /** Shows the difference to this text between the lines. */
   readonly original?: string | undefined;
   /** Somebody has moved the cursor or typed; `at` is an offset in `text`. */
   readonly onCursor?: (text: string, at: number) => void;
-  /** Ctrl+Enter. */
-  readonly onSubmit?: () => void;
+  /** Ctrl+Enter, with the text as it is: React is in no hurry about a shadow root, and `value` may be a key behind. */
+  readonly onSubmit?: (text: string) => void;
   /** Whoever comes back with the same object and the same text finds cursor and undo as they were. */
   readonly memory?: object;
   readonly takesFocus?: boolean;
@@ -182,8 +181,8 @@ function changeBetween(old: string, next: string) {
 }
 
 function extensionsOf(latest: { readonly current: Props }): Extension {
-  function submit(): boolean {
-    latest.current.onSubmit?.();
+  function submit({ state }: EditorView): boolean {
+    latest.current.onSubmit?.(state.doc.toString());
     return latest.current.onSubmit !== undefined;
   }
   return [
@@ -207,8 +206,8 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     autocompletion({
       icons: false,
       override: [
-        ({ state, pos, explicit }) => {
-          const found = latest.current.complete?.(state.doc.toString(), pos) ?? null;
+        async ({ state, pos, explicit }) => {
+          const found = (await latest.current.complete?.(state.doc.toString(), pos)) ?? null;
           // Unasked and with nothing typed, a list would take Enter away.
           return found !== null && (explicit || found.from < pos) ? found : null;
         },
@@ -239,8 +238,7 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     }),
     EditorView.updateListener.of(({ docChanged, selectionSet, transactions, state }) => {
       if (transactions.some((one) => one.annotation(fromOutside))) return;
-      // React takes what happens in a shadow root for not urgent: the next key would meet the props of the text before.
-      if (docChanged) flushSync(() => latest.current.onChange(state.doc.toString()));
+      if (docChanged) latest.current.onChange(state.doc.toString());
       if (docChanged || selectionSet)
         latest.current.onCursor?.(state.doc.toString(), state.selection.main.head);
     }),
