@@ -109,7 +109,8 @@ function Echo() {
         if (parts.length === 0) continue;
         const line = Object.assign(document.createElement('div'), {
           lang: sentence.lang,
-          textContent: parts.map((one) => one.textContent).join(''),
+          // Orca drops as a duplicate what equals, to the letter, the text that was added last.
+          textContent: `${parts.map((one) => one.textContent).join('')}\u00a0`,
         });
         echo?.append(line);
         setTimeout(() => line.remove(), ECHO);
