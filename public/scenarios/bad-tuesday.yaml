@@ -175,19 +175,21 @@ lesson:
         when: { moment: managed }
     noteRef: C4
   - stop: 60s
-    lasts: 3s
+    lasts: 3900ms
     show: [parts, pods, clock, beliefs, doubt]
+    # First only the labels come, then the update goes on.
+    through: [{ moment: managed, plus: 1us }]
     facts:
       stuck: { path: pods.pending, at: 60s }
     clauses:
-      - en: Pods now show their status in etcd. “?” means out of sight.
-        ko: etcd에 적힌 상태를 붙였어요. “?”는 볼 수 없다는 뜻이에요.
+      - en: Now you see only what etcd knows. Of zone a it has no news (“?”).
+        ko: 이제 etcd가 아는 것만 보여요. 존 a는 소식이 없어요(“?”).
       - when: 60s
         say:
           - if: { fact: stuck, above: 0 }
             text:
-              en: The update even sends one to zone a, where it stays `Pending`.
-              ko: 업데이트가 존 a로 보낸 파드 하나는 `Pending`에 머물러요.
+              en: A pod assigned there stays `Pending`, for zone a does not hear of it.
+              ko: 거기 배정된 파드는 전달이 안 돼 `Pending`이에요.
           - text:
               en: The update goes on.
               ko: 업데이트는 이어져요.
@@ -229,8 +231,8 @@ lesson:
     clauses:
       - en: "{truth} really run, some of them `Terminating`."
         ko: "`Terminating`인 것까지 실제로는 {truth}개가 돌아요."
-      - en: In zone a no kubelet has heard that its pods should stop.
-        ko: 존 a의 kubelet은 파드를 멈추라는 말을 듣지 못했어요.
+      - en: "Zone a’s kubelets heard no “stop”: each goes on with what it knows."
+        ko: 멈추라는 말을 못 들은 존 a의 kubelet은 아는 대로 계속해요.
         when: 144900ms
     noteRef: C1
   - stop: { moment: cleared }

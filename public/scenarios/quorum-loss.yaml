@@ -249,11 +249,11 @@ lesson:
     answers: true
     fly: [{ type: App, from: e1, label: x=2, first: 1 }]
     clauses:
-      - en: "With a quorum e1 leads again and commits x=2."
-        ko: "쿼럼이 되자 e1이 다시 리더가 되어 x=2를 커밋해요."
+      - en: "Nobody wrote anything newer, so e1, leading again, commits x=2."
+        ko: "그사이 새 쓰기가 없어서, 다시 리더가 된 e1이 x=2를 커밋해요."
         when: { moment: late-commit }
       - en: After a time-out, look before you write again.
-        ko: 시간 초과를 받았다면 다시 쓰기 전에 확인하세요.
+        ko: 시간 초과 뒤에는 다시 쓰기 전에 확인하세요.
         when: { moment: late-commit }
     noteRef: E2
 closing:
