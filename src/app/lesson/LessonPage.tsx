@@ -1,4 +1,5 @@
 import './lessonPage.css';
+import './scrolling.css';
 import {
   type MouseEvent,
   type RefObject,
@@ -15,7 +16,7 @@ import { changeView } from '../../store/store';
 import { otherLang } from '../../store/view';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { useSize, useSlide } from '../../ui/size';
+import { SLIDE, useSize, useSlide } from '../../ui/size';
 import { nextLesson } from '../gallery/lessonPath';
 import type { CatalogueEntry } from '../gallery/library';
 import { browserClock } from '../playback/drawingLoop';
@@ -31,14 +32,15 @@ import { createMoves, keepGuesses } from './moves';
 import { Numbers } from './Numbers';
 import { Options } from './Options';
 import { Picture } from './Picture';
-import { besideEnd, sharesOf } from './room';
+import { besideEnd, sharesOf, variantOf } from './room';
 import { createScreening } from './screening';
 import { Told } from './Told';
-import { Unknown } from './Unknown';
 import { useScreen, useWatching, type Watching, WatchingContext, watchingIn } from './watching';
 
 // It brings the words for every reason along.
 const LessonCard = part(() => import('./LessonCard'));
+// Only a phone has it.
+const Unknown = part(() => import('./Unknown'));
 // It brings the study note along, once the first picture stands.
 const End = part(() => import('./End'));
 
@@ -111,6 +113,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const selection = useOrreryState((state) => nameOfSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
   const slide = useSlide();
+  const zoom = box ? 1 : slide;
   const [still, setStill] = useState<Still | null>(null);
   const asks = (figure === null ? null : figureOf(figure))?.asks ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
@@ -138,7 +141,11 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
     // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
-    <div className="lesson-page" style={box ? undefined : slide} onClick={letGo}>
+    <div
+      className={zoom ? 'lesson-page' : 'lesson-page overlong'}
+      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
+      onClick={letGo}
+    >
       {!box && <LessonBar />}
       <Notice />
       <Told />
@@ -155,7 +162,9 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
             <Picture size={shares.size} room={shares.room} still={still} />
             <Options stage={stage} size={size} aside={shares.aside} asks={asks} />
             <Candidates stage={stage} size={size} />
-            <Unknown stage={stage} size={size} aside={shares.aside} />
+            {variantOf(size.width, false) === 'article' && (
+              <Unknown stage={stage} size={size} aside={shares.aside} />
+            )}
             {selection !== null && (
               <LessonCard key={selection} selection={selection} stage={stage} size={size} />
             )}
