@@ -93,6 +93,7 @@ export const PATH: readonly Chapter[] = [
       '○slow-disk',
       '○replace-member',
       '○figure-8',
+      '○own-term',
       'disturbing-rejoin',
     ],
   },

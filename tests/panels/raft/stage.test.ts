@@ -108,21 +108,31 @@ describe('what members hold', () => {
   });
 
   test('is committed by three old copies only without the rule', () => {
-    const rule = (step: number) => stageAt('figure-8', step).stage.counts[0]?.text;
-    expect([rule(7), held('figure-8', 7)[2]]).toEqual(['without the rule', 'x=1 term 2']);
-    expect([rule(16), held('figure-8', 16)[2]]).toEqual(['with the rule', '(x=2 term 6)']);
+    const seen = (id: string, step: number) => [
+      stageAt(id, step).stage.counts[0]?.text,
+      held(id, step)[2],
+    ];
+    expect(seen('figure-8', 5)).toEqual(['without the rule', 'x=1 term 2']);
+    expect(seen('own-term', 4)).toEqual(['with the rule', '(x=1 term 2)']);
   });
 
   test('is committed with the rule once three have the leader’s own entry', () => {
-    expect(held('figure-8', 17)[2]).toBe('(x=2 term 6) (empty term 8)');
-    expect(held('figure-8', 18).slice(2)).toEqual(['x=2 term 6 empty term 8', '', '(y=2 term 7)']);
+    expect(held('own-term', 5)[2]).toBe('(x=1 term 2) (empty term 4)');
+    expect(held('own-term', 6).slice(2)).toEqual(['x=1 term 2 empty term 4', '', '(y=1 term 3)']);
   });
 
   test('turns an ok into a loss only when it is overwritten', () => {
-    const heard = (step: number) => stageAt('figure-8', step).stage.boxes[0]?.words[0]?.text;
-    expect([10, 11, 20].map(heard)).toEqual(['ok', 'ok, but lost', 'ok']);
-    const isLost = (step: number) => stageAt('figure-8', step).members[0]?.values[0]?.isLost;
-    expect([10, 11, 20].map(isLost)).toEqual([false, true, false]);
+    const stills = [stageAt('figure-8', 7), stageAt('figure-8', 8), stageAt('own-term', 8)];
+    expect(stills.map(({ stage }) => stage.boxes[0]?.words[0]?.text)).toEqual([
+      'ok',
+      'ok, but lost',
+      'ok',
+    ]);
+    expect(stills.map(({ members }) => members[0]?.values[0]?.isLost)).toEqual([
+      false,
+      true,
+      false,
+    ]);
   });
 });
 
