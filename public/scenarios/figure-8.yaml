@@ -118,11 +118,11 @@ lesson:
     noteRef: E5
   - stop: { moment: noted, plus: 1ms }
     through: [{ moment: leads-b }]
-    lasts: 5s
+    lasts: 4s
     facts:
       mid: { path: etcd.members.e5.term, at: { moment: leads-b } }
     clauses:
-      - en: "e1 stops, and the other side elects e5, for term {mid}."
+      - en: "e1 stops, and the far side elects e5, for term {mid}."
         ko: "e1이 멈추자 건너편은 e5를 임기 {mid}의 리더로 뽑아요."
         when: { moment: leads-b }
       - en: "Cut off in turn, e5 alone notes another write, y=1."

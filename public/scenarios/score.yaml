@@ -100,7 +100,7 @@ lesson:
       two: { path: scores.default/model.node-2.NodeResourcesFit, at: { moment: scored } }
     clauses:
       - en: "A point for each percent that stays free: node-1 has {one}, node-2 {two}."
-        ko: 남는 자리 1%가 1점이에요. node-1은 {one}점, node-2는 {two}점이에요.
+        ko: 남는 자리의 퍼센트가 점수예요. node-1은 {one}점, node-2는 {two}점이에요.
         when: { moment: scored }
     noteRef: S2
   # The rope would give the answer away, so it hangs even while the question is open.

@@ -1,7 +1,7 @@
 import './letters.css';
 import { type ReactNode, useId, useState } from 'react';
 import type { LaneView } from '../laneView';
-import { OUTLINES } from './Plane';
+import { OUTLINES } from './drawPlane';
 import { lettersOf, shapeOf } from './sentences';
 import type { CapTexts, Lang } from './texts';
 

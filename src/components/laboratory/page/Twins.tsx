@@ -1,6 +1,7 @@
+import { printTime } from '../../../ui/narration';
 import { TableHead } from '../../../ui/TableHead';
 import type { LaneView } from '../laneView';
-import { printMillis, printMoment } from './sentences';
+import { printMillis } from './sentences';
 import { printValues } from './stripLayout';
 import type { CapTexts } from './texts';
 
@@ -59,7 +60,7 @@ export function OperationTable({ lane, texts, onSelect }: TwinProps) {
                   </button>
                 </td>
                 <td>{value ?? '–'}</td>
-                <td>{printMoment(call)}</td>
+                <td>{printTime(call)}</td>
                 <td>{ret === null ? '–' : printMillis(ret - call)}</td>
                 <td>
                   {clients.outcome[outcome]}

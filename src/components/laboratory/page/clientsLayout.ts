@@ -1,6 +1,7 @@
 import { timeTicks } from '../../../ui/axis';
+import { printTime } from '../../../ui/narration';
 import type { LabClientView, LabOperationView, LaneView } from '../laneView';
-import { printMillis, printMoment, shortLabel } from './sentences';
+import { printMillis, shortLabel } from './sentences';
 import type { CapTexts } from './texts';
 
 /** What each client did, one row each, on an axis that all lanes share. Reference units. */
@@ -234,7 +235,7 @@ function openWords(
   { start, until, y, texts }: { start: number; until: number; y: number; texts: CapTexts },
 ): Words {
   const brief = shortLabel(operation);
-  const whole = texts.clients.noAnswer(brief, printMoment(operation.call));
+  const whole = texts.clients.noAnswer(brief, printTime(operation.call));
   const text = [whole, brief].find((text) => widthOf(text) <= until - start - 4) ?? '';
   return { text, x: start + (until - start) / 2, y: y - 12, anchor: 'middle' };
 }
@@ -282,7 +283,7 @@ function barLabel(operation: LabOperationView, texts: CapTexts): string {
     client: operation.client,
     f: f[operation.f],
     value: operation.value ?? '–',
-    called: printMoment(call),
+    called: printTime(call),
     outcome:
       outcome === 'ok' && ret !== null
         ? clients.took(printMillis(ret - call))

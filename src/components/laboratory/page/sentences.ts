@@ -1,3 +1,4 @@
+import { printNumber, printTime } from '../../../ui/narration';
 import type { ObjectSource } from '../../etcd/page/world';
 import type { NetworkView } from '../../network/types';
 import type { LabLetters, LabOperationView, LabRow, LaneView } from '../laneView';
@@ -155,11 +156,9 @@ function chip(
 
 /** Unbreakable, so that a number never parts from its unit. */
 const SPACE = '\u00a0';
-/** Narrow and unbreakable, every three digits. */
-const THIN = '\u202f';
 
 export function printCount(count: number): string {
-  return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, THIN);
+  return printNumber(Math.round(count));
 }
 
 /** `2.9 ms`, `1 000 ms`; what is too short for a tenth, but not nothing, says so. */
@@ -174,11 +173,6 @@ export function printMillis(micros: number): string {
 export function printSpan(micros: number): string {
   if (micros < 1_000_000) return printMillis(micros);
   return `${Math.round(micros / 100_000) / 10}${SPACE}s`;
-}
-
-/** A moment on the run's clock; cut, not rounded. */
-export function printMoment(micros: number): string {
-  return `${(Math.floor(micros / 1000) / 1000).toFixed(3)}${SPACE}s`;
 }
 
 function printMicros(micros: number): string {
@@ -312,7 +306,7 @@ export function checkCounts({ verdict }: Pick<LaneView, 'verdict'>, texts: CapTe
     some(verdict.phantom, check.phantom),
     some(verdict.readYourWrites, check.readYourWrites),
     some(verdict.monotonicReads, check.monotonicReads),
-    check.until(printMoment(verdict.until)),
+    check.until(printTime(verdict.until)),
   ]
     .filter((words) => words !== '')
     .join(' · ');
