@@ -111,7 +111,7 @@ lesson:
   - stop: { moment: both, plus: 10us }
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: "Their affinities differ: the pod `must` requires it, the pod `like` prefers it."
+      - en: "Their affinities differ. For `must` it is required, for `like` only preferred."
         ko: 어피니티가 달라요. `must`는 반드시, `like`는 되도록이에요.
         when: { moment: both, plus: 10us }
     noteRef: S4

@@ -145,8 +145,8 @@ lesson:
       - en: Disks are ordered too, but not by this manager.
         ko: 디스크도 주문하지만 이 매니저의 일은 아니에요.
         when: { moment: claimed }
-      - en: That was a volume controller’s work. Today a CSI driver does it.
-        ko: 예전에는 볼륨 컨트롤러가, 지금은 CSI 드라이버가 해요.
+      - en: A separate program does that, the CSI driver.
+        ko: 별도 프로그램인 CSI 드라이버가 해요.
         when: { moment: bound }
     noteRef: L4
   - stop: { moment: found }
@@ -203,8 +203,8 @@ lesson:
     show: [machines, call]
     through: [45500ms]
     clauses:
-      - en: With the permission back and the machine restarted, node-3 joins again.
-        ko: 권한을 주고 머신을 다시 켜면 node-3이 새로 들어와요.
+      - en: The permission is back. A kubelet registers when it starts, so node-3 is restarted.
+        ko: 권한을 돌려줘요. kubelet은 시작할 때 등록하니 node-3을 다시 켜요.
         when: 52s
       - en: This time it stays.
         ko: 이번에는 남아요.
@@ -214,8 +214,8 @@ closing:
   takeaway: *takeaway
   note: L4
   card:
-    en: Today a CSI driver does this. Before, it was in controller-manager and kubelet, never in this manager.
-    ko: 지금은 CSI 드라이버가 해요. 예전에도 이 매니저가 아니라 controller-manager와 kubelet의 일이었어요.
+    en: Disks are a CSI driver’s work. Before, it was in controller-manager and kubelet, never in this manager.
+    ko: 디스크는 CSI 드라이버의 일이에요. 예전에도 이 매니저가 아니라 controller-manager와 kubelet의 일이었어요.
   challenge:
     en: Delete the machine of a ready node. When does the node go?
     ko: 준비된 노드의 머신을 지워 보세요. 노드는 언제 사라질까요?

@@ -101,8 +101,8 @@ lesson:
     clauses:
       - en: "An “ok” is a promise: this write will stay."
         ko: "“ok”는 이 쓰기가 남는다는 약속이에요."
-      - en: "We switch off one rule of Raft, and see that promise break."
-        ko: "Raft의 규칙 하나를 끄고, 약속이 깨지는 것을 볼게요."
+      - en: "Here a leader promises as soon as a majority has a copy. Real Raft asks for more."
+        ko: "여기서는 사본이 과반수만 되면 약속해요. 진짜 Raft에는 규칙이 하나 더 있어요."
     noteRef: E5
   - stop: { moment: stored, plus: 20ms }
     from: { moment: apart, plus: 10ms }
@@ -214,8 +214,8 @@ closing:
     ko: 낡은 임기가 찍힌 사본은 과반수에 있어도 안전하지 않아요.
   note: E5
   card:
-    en: Raft’s rule against this has a lesson of its own, “Only its own term counts”.
-    ko: 이것을 막는 Raft의 규칙은 “자기 임기로 세기” 레슨에서 봐요.
+    en: So Raft has a rule. A leader counts only copies that bear its own term.
+    ko: 그래서 Raft에는 규칙이 있어요. 리더는 자기 임기가 찍힌 사본만 세요.
   challenge:
     en: Switch the rule on, and let the same happen. Is an “ok” lost?
     ko: 규칙을 켜고 같은 일을 겪게 해 보세요. “ok”를 받은 쓰기가 사라질까요?

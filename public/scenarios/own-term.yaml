@@ -177,7 +177,7 @@ lesson:
       - en: "As last time, e1 and e2 stop, and e5 is back."
         ko: "지난번처럼 e1, e2가 멈추고 e5가 돌아와요."
         when: { moment: back }
-      - en: "But e3 refuses it the vote: its own last stamp, term {now}, is newer."
+      - en: "But e3 says no to e5: e3’s last stamp, term {now}, is newer."
         ko: "하지만 e3이 표를 안 줘요. 임기 {now:이/가} 더 새로우니까요."
         when: { moment: denied }
     noteRef: E5

@@ -141,11 +141,11 @@ lesson:
     answers: true
     show: [pods, most, least]
     clauses:
-      - en: "At most five pods, one more than asked for: that is maxSurge."
-        ko: "많아야 다섯, 요청보다 하나 더예요. 이것이 maxSurge예요."
+      - en: "Five: maxSurge allows one extra pod."
+        ko: "다섯이에요. maxSurge가 하나를 더 허용해요."
         when: { moment: fifth }
-      - en: "At least three are ready, one fewer: maxUnavailable."
-        ko: "적어도 셋은 준비돼 있어요. 하나 덜, maxUnavailable이에요."
+      - en: "And maxUnavailable allows one to be missing: three stay ready."
+        ko: "maxUnavailable은 하나가 빠져도 된다는 뜻이라 셋은 늘 준비돼 있어요."
         when: { moment: fewer }
     noteRef: C3
   - stop: { moment: renewed, plus: 100ms }
@@ -220,7 +220,7 @@ lesson:
           },
       }
     clauses:
-      - en: "After {limit} seconds the Deployment says so."
+      - en: "After {limit} seconds the Deployment reports that it is stuck."
         ko: "{limit}초가 지나면 디플로이먼트가 알려 줘요."
         when: { moment: late }
       - en: Nothing goes back by itself.

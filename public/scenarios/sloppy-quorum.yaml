@@ -136,8 +136,8 @@ lesson:
       - en: Above, one owner is too few.
         ko: 위에서는 주인 하나로 모자라요.
         when: { moment: asked }
-      - en: "Below, n4 stands in, as n3 does on the left: a sloppy quorum."
-        ko: 아래에서는 n4가, 왼쪽은 n3이 대신 받아요. 느슨한 쿼럼이에요.
+      - en: "Below, n4 stands in for the missing owners: a sloppy quorum."
+        ko: 아래에서는 n4가 없는 주인 대신 받아요. 느슨한 쿼럼이에요.
         when: { moment: taken }
     noteRef: E2
   - stop: { moment: old, plus: 2ms }

@@ -92,8 +92,8 @@ lesson:
       - en: "Six pods, three nodes."
         ko: "파드 여섯, 노드 셋이에요."
         when: { moment: accepted }
-      - en: "No node may be more than one ahead."
-        ko: "어느 노드도 둘 이상 앞서면 안 돼요."
+      - en: "A node may have only one pod more than the emptiest."
+        ko: "가장 빈 노드보다 하나까지만 더 받을 수 있어요."
         when: { moment: accepted }
     noteRef: S8
   - stop: { moment: accepted, plus: 1ms }

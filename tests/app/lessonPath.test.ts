@@ -30,6 +30,7 @@ describe('the path', () => {
     expect(nextLesson('two-writers')).toBe('first-election');
     expect(nextLesson('first-election')).toBe('log-replication');
     expect(nextLesson('split-vote')).toBe('log-replication');
+    expect(nextLesson('figure-8')).toBe('own-term');
     expect(nextLesson('pacelc-else')).toBe('far-follower');
     expect(nextLesson('lost-acks')).toBe('bad-tuesday');
     expect(nextLesson(all.findLast(({ isBeside }) => !isBeside)?.id ?? '')).toBeNull();

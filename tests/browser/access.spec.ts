@@ -408,6 +408,24 @@ for (const id of isFull ? lessonsByFigure() : ['minority-leader'])
     expect(covered).toEqual([]);
   });
 
+test('1.4.10: a phone with a low window shows the sentence and every option at once', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openStill(page, '#/s/quorum-loss?lang=en');
+  await page.locator('.track button:has(em)').first().click();
+  const edge = async (selector: string, side: 'top' | 'bottom') =>
+    page
+      .locator(selector)
+      .last()
+      .evaluate((one, name) => one.getBoundingClientRect()[name], side);
+  await expect(page.locator('[data-option="3"]')).toBeEnabled();
+  await expect
+    .poll(async () => (await edge('.option', 'bottom')) - (await edge('.steps', 'top')))
+    .toBeLessThanOrEqual(0);
+  expect(await edge('.say', 'top')).toBeGreaterThanOrEqual(0);
+});
+
 // Only Kubernetes has such panels, and its runs take their time.
 for (const panel of isFull ? ['placement', 'heartbeats'] : [])
   test(`1.1.1: T makes a table of ${panel}, which has none of its own`, async ({ page }) => {

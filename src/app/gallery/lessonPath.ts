@@ -138,9 +138,13 @@ export function placeOnPath(id: string): number {
 /** Where everybody begins. */
 export const FIRST_LESSON = all[0]?.id ?? '';
 
-/** The next lesson on the path, past those beside it. null = this was the last, or it stands nowhere on it. */
+/**
+ * The next lesson on the path, past those beside it; who is beside it already goes on with the neighbour. null = this
+ * was the last, or it stands nowhere on it.
+ */
 export function nextLesson(id: string): string | null {
-  return all.slice(placeOnPath(id) + 1).find(({ isBeside }) => !isBeside)?.id ?? null;
+  const [here, ...after] = all.slice(placeOnPath(id));
+  return after.find(({ isBeside }) => !isBeside || here?.isBeside)?.id ?? null;
 }
 
 /** Where somebody goes on: what was left unfinished, else what comes next, else what was passed over; null = all is done. */
