@@ -5,7 +5,7 @@ import { type Guess, isRight } from '../../store/guesses';
 import type { Lang } from '../../store/view';
 import { chooseFrom, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { rectOf, SLIDE } from '../../ui/size';
+import { rectOf } from '../../ui/size';
 import { type Hanging, hang, type Rect } from './hanging';
 import { texts } from './lessonTexts';
 import { fetchAnswer } from './questions';
@@ -97,14 +97,6 @@ function Hung({ asked, stage, size, aside, asks }: Props & { asked: Asked }) {
   const key = `${lang} ${answer === null} ${options.length} ${size.width} ${size.height}`;
   const isAnswered = answer !== null;
   const place = useHanging(stage, list, ask.at, { stage: size, aside, isPhone }, key, isAnswered);
-  // A phone whose browser takes a part of its height would hide the last option under the buttons.
-  useEffect(() => {
-    if (state !== 'open' || innerHeight < SLIDE) return;
-    const frame = requestAnimationFrame(
-      () => list.current?.closest('.overlong') && list.current.scrollIntoView({ block: 'nearest' }),
-    );
-    return () => cancelAnimationFrame(frame);
-  }, [state]);
   const words = texts[lang];
   const facts = answer === null ? own : { ...own, ...answer.facts };
   return (

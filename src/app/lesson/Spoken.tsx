@@ -1,9 +1,10 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Lang } from '../../store/view';
 import { useOrreryState } from '../../ui/orrery';
+import { SLIDE } from '../../ui/size';
 import { MarkTables } from '../shell/MarkTables';
 import { useOutlines } from '../shell/outlines';
-import { useScreen, useWatching } from './watching';
+import { useAsked, useScreen, useWatching } from './watching';
 
 /** Milliseconds for which the stage has to stand still: options, verdict and figure come one after the other. */
 const STILL = 500;
@@ -35,6 +36,15 @@ export default function Spoken() {
   useEffect(() => {
     document.querySelector('.lesson-page.overlong')?.scrollIntoView();
   }, [step]);
+  const isAsking = useAsked()?.state === 'open';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and each question's last option would lie under the buttons.
+  useEffect(() => {
+    if (!isAsking || innerHeight < SLIDE) return;
+    const reveal = () =>
+      document.querySelector('.overlong .options')?.scrollIntoView({ block: 'nearest' });
+    const frame = requestAnimationFrame(reveal);
+    return () => cancelAnimationFrame(frame);
+  }, [isAsking, step]);
   const [said, setSaid] = useState({ step, lang, lines: [] as readonly string[] });
   /** What the picture held when it was last told of. */
   const known = useRef<readonly string[]>([]);
