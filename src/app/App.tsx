@@ -34,6 +34,7 @@ const Lesson = part(async () => ({ default: (await import('./lesson/LessonPage')
 const Pending = part(() => import('./pending/PendingPage'), { isPage: true });
 const Builder = part(() => import('./building/BuilderPage'), { isPage: true });
 
+const Embed = part(() => import('./embed/Embed'), { isPage: true });
 const Classroom = part(() => import('./classroom/Classroom'));
 
 // There is nothing to say before something has changed.
@@ -55,7 +56,7 @@ export function App({ orrery }: { orrery: Orrery }) {
     <OrreryContext value={orrery}>
       <Reload value={reload}>
         <CrashBoundary orrery={orrery}>
-          <Page />
+          {store.getState().view.role === 'embed' ? <Embed /> : <Page />}
         </CrashBoundary>
       </Reload>
     </OrreryContext>

@@ -44,7 +44,10 @@ const library = createLibrary(shipped);
 const address = createAddress({ bar: window, store, session, library });
 
 writePageAttributes(document.documentElement, store);
+/** A frame in somebody's page leaves nothing behind, and takes nothing in. */
+const isEmbed = store.getState().view.role === 'embed';
 store.subscribe((after, before) => {
+  if (isEmbed) return;
   // What a link asked for is for this visit; what the viewer chose is remembered.
   const changes = after.place === before.place ? preferenceChanges(before.view, after.view) : null;
   if (changes !== null) writePreferences(shelf, changes);
@@ -65,7 +68,7 @@ const root = createRoot(element);
 showPage(0);
 followCursor(store, session);
 rememberLesson(store);
-hearArrivals(window, (incoming) => changeView(store, { incoming }));
+if (!isEmbed) hearArrivals(window, (incoming) => changeView(store, { incoming }));
 comeBack(store);
 let stopFollowing = address.start();
 let visitors = 0;
@@ -97,7 +100,7 @@ void window.orrery.ready.then(async () => {
 /** A hall's network may drop out at any time: once the first picture stands, everything else is fetched. */
 async function prepareForSilence(): Promise<void> {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
-  if (connection?.saveData === true) return;
+  if (connection?.saveData === true || isEmbed) return;
   await new Promise((resolve) => setTimeout(resolve, BREATH));
   const isAll = await fetchTheRest(idle);
   if (!isAll) window.addEventListener('online', () => void prepareForSilence(), { once: true });

@@ -64,8 +64,8 @@ export interface View {
   readonly hint: boolean;
   /** The screen is black, so that the class looks at whoever speaks. */
   readonly isBlack: boolean;
-  /** What this window is in a class: the presenter's `speaker` view, the `mirror` of the wall in it, or a `follower`'s phone. */
-  readonly role: 'own' | 'speaker' | 'mirror' | 'follower';
+  /** What this window is in a class: the presenter's `speaker` view, the `mirror` of the wall in it, or a `follower`'s phone. `embed` = a frame in somebody's page. */
+  readonly role: 'own' | 'speaker' | 'mirror' | 'follower' | 'embed';
   /** Others look at what it shows, or are asked for just now: the `speaker` view, or a `class`. null = nobody. */
   readonly classroom: 'joined' | 'speaker' | 'class' | null;
   /** Where the class finds this page, if not where this window does; '' = there. */

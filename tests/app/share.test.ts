@@ -80,7 +80,7 @@ describe('what a shared link says', () => {
       '[\\<img src=x\\> \\*a\\* \\& \\`b\\`](http://a/)',
     );
     expect(iframeOf('http://a/#/s/b?t=1s&k=2', 'A "b" <c>')).toBe(
-      '<iframe src="http://a/#/s/b?t=1s&amp;k=2" title="A &quot;b&quot; &lt;c&gt;" width="960" height="640" loading="lazy" allowfullscreen></iframe>',
+      '<iframe src="http://a/?mode=embed#/s/b?t=1s&amp;k=2" title="A &quot;b&quot; &lt;c&gt;" width="960" height="640" loading="lazy" allowfullscreen></iframe>',
     );
   });
 });

@@ -1,9 +1,9 @@
 import type { Theme, View } from '../../store/view';
 
 /** Parameters of the window rather than of a moment. They stand before the `#`, where every link leaves them alone. */
-const OWN = /[?&]((?:mode=(?:speaker|mirror)|(?:follow|room)=[^&]*))(?=&|$)/g;
+const OWN = /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin)=[^&]*))(?=&|$)/g;
 
-/** What the address says that this window is in a class. Who has written it behind the `#` means the same. */
+/** What the address says that this window is in a class, or in a page. Who has written it behind the `#` means the same. */
 export function roleOf({ location, history }: Window): Partial<View> {
   // Course pages write `&amp;`, and chats hang a full stop on.
   const [hash = '', search = ''] = [location.hash, location.search].map((one) =>
@@ -15,6 +15,7 @@ export function roleOf({ location, history }: Window): Partial<View> {
     history.replaceState(null, '', `?${query}${hash.replace(OWN, '').replace(/[?&]/, '?')}`);
   const asked = new URLSearchParams(query);
   const mode = asked.get('mode');
+  if (mode === 'embed') return { role: mode };
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (asked.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (asked.has('class')) return { classroom: 'class' };

@@ -18,6 +18,7 @@ import {
   sharedLink,
   useMomentLink,
   useUrl,
+  withPreview,
 } from './sharedLink';
 import { texts, type What } from './texts';
 
@@ -190,7 +191,9 @@ function LinkBody({ link, what, onFile }: Props) {
       }),
     [link, what, changes, withLang, withTheme, lang, theme],
   );
-  const url = useUrl(shared);
+  const plain = useUrl(shared);
+  // While developing no pages are built.
+  const url = import.meta.env.DEV ? plain : withPreview(plain);
   const reach = reachOf(url.length);
   const { t } = link.view;
   const name = what === 'moment' && t !== undefined ? words.moment(title, printTime(t)) : title;
@@ -231,7 +234,7 @@ function LinkBody({ link, what, onFile }: Props) {
           )}
           <CopyButton text={url} label={words.copy} isMain={reach !== 'fileFirst'} />
           <CopyButton text={url && markdownOf(url, name)} label={words.markdown} />
-          <CopyButton text={url && iframeOf(url, name)} label={words.iframe} />
+          <CopyButton text={plain && iframeOf(plain, name)} label={words.iframe} />
         </p>
       )}
       <Code url={url} name={name} />
@@ -316,7 +319,8 @@ export function markdownOf(url: string, title: string): string {
 }
 
 export function iframeOf(url: string, title: string): string {
-  return `<iframe src="${escaped(url)}" title="${escaped(title)}" width="960" height="640" loading="lazy" allowfullscreen></iframe>`;
+  const src = url.replace('#', '?mode=embed#');
+  return `<iframe src="${escaped(src)}" title="${escaped(title)}" width="960" height="640" loading="lazy" allowfullscreen></iframe>`;
 }
 
 function escaped(text: string): string {

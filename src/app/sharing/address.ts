@@ -75,6 +75,8 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
   /** Tells how the run on the stage goes on elsewhere. */
   let live: LiveRun | null = null;
 
+  const isEmbed = () => store.getState().view.role === 'embed';
+
   async function follow(besides: Besides = {}): Promise<void> {
     const raw = bar.location.hash;
     const ticket = ++read;
@@ -197,7 +199,8 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
     if (momentName(store.getState()) !== name) return;
     settledName = name;
     written = hash;
-    bar.history[how](null, '', hash);
+    // A frame shares its history with the page around it.
+    bar.history[isEmbed() ? 'replaceState' : how](null, '', hash);
   }
 
   function onChange(): void {
@@ -242,7 +245,9 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       // What belongs to this very run stays behind: the moment, what was marked in it, what was done.
       const { t: _t, k: _k, seed: _seed, bookmarks: _marks, bookmarkNames: _names, ...rest } = view;
       const isDefault = store.getState().run?.input.scenario.seed === seed;
-      bar.location.hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
+      const hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
+      if (isEmbed()) void this.open(hash, {});
+      else bar.location.hash = hash;
     },
     async linkOfMoment() {
       session.pause();

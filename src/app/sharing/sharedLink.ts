@@ -61,6 +61,17 @@ export function sharedLink({ route, view }: Link, { what, changes, lang, theme }
   };
 }
 
+/**
+ * An untouched shipped lesson has a page of its own, of which chats show a picture: what follows a `#` never reaches
+ * them. Any other address, and one on a disk, stays as it is.
+ */
+export function withPreview(url: string): string {
+  return url.replace(
+    /^(https?:[^#]*\/)(?:index\.html)?#\/s\/([\w-]+)((?:[?&](?:step|lang|theme)=\w+)*)$/,
+    '$1s/$2/$3',
+  );
+}
+
 /** Whether there is anything that "my changes" would leave out. */
 export function hasChanges({ view }: Link): boolean {
   return view.actions !== undefined || view.bookmarks !== undefined;
