@@ -16,9 +16,11 @@ import { readCluster } from '../src/components/apiserver/page/clusterMarks';
 import { drawCluster } from '../src/components/apiserver/page/drawCluster';
 import { layoutOverview } from '../src/components/apiserver/page/overviewLayout';
 import { partsOf } from '../src/components/list';
+import { observe } from '../src/components/observe';
 import type { Figure, FigureProps } from '../src/components/panel';
 import { figureOf } from '../src/components/panels';
 import type { HeadStart } from '../src/player/headStart';
+import { History } from '../src/player/history';
 import { InProcessPlayer } from '../src/player/inProcess';
 import { Film, type Shot } from '../src/player/paced';
 import type { Scenario } from '../src/scenario/types';
@@ -59,12 +61,39 @@ export async function listed(scenario: Scenario) {
   return { ...entryOf(scenario), command: (await homeOpeningOf(scenario))?.command };
 }
 
-export async function pictureOf(scenario: Scenario): Promise<Picture> {
+export const pictureOf = once(async (scenario: Scenario): Promise<Picture> => {
   const drawn = await firstPictureOf(scenario, await beginningOf(scenario));
   const opening = await homeOpeningOf(scenario);
   return drawn === null
     ? { kind: 'mini', layout: posterOf(scenario, await partsOf(scenario.cluster, scenario)) }
     : { kind: 'figure', drawn, ...(opening && { overview: await overviewOf(opening) }) };
+});
+
+/** Microseconds in which any cluster has come up. */
+const COME_UP = 10_000_000;
+
+/** What its own page shows of a scenario. An example has no first step: its cluster is drawn once it has come up. */
+export async function coverOf(scenario: Scenario): Promise<Readonly<Record<Lang, string>>> {
+  const picture = scenario.figure === null ? null : await pictureOf(scenario);
+  if (picture?.kind === 'figure') return { en: picture.drawn.en.wide, ko: picture.drawn.ko.wide };
+  const parts = await partsOf(scenario.cluster, scenario);
+  const history = new History({ scenario, seed: scenario.seed, actions: [] }, parts);
+  const { poster } = scenario;
+  const at = Math.min(COME_UP, 'at' in poster ? poster.at : COME_UP);
+  while (!history.isComplete && history.computedUntil < at) history.extend(200);
+  const world = history.worldAt(history.stepAt(at));
+  const objects = observe(world, at, (id) => history.event(id), history.watched);
+  const isKube = scenario.cluster.kube != null;
+  const figure = figureOf(isKube ? 'cluster' : 'ring');
+  if (figure === null) throw new Error('there are figures of a cluster and of a ring');
+  const { default: Figure } = await figure.load();
+  const show = isKube
+    ? figure.layers.filter((one) => one !== 'place')
+    : ['members', 'leader', 'terms'];
+  const props = { ...shown({ at, objects, landed: [] }, show), ...placeOf('wide', figure) };
+  const draw = (lang: Lang) =>
+    markupOf(Figure, { ...props, ever: props.show, lang, titles: {}, variant: 'study' });
+  return inTurn(() => ({ en: draw('en'), ko: draw('ko') }));
 }
 
 /** null = the lesson has no figure, or its first step does not come in its run. */
@@ -107,7 +136,10 @@ function placeOf(name: PictureRoom, { asks }: Figure): Pick<FigureProps, 'size' 
   return { size, room: name === 'wide' ? { x: 0, y: 0, ...size } : sharesOf(size, asks).room };
 }
 
-function shown({ at, objects, landed }: Shot, show: readonly string[]) {
+function shown(
+  { at, objects, landed }: Pick<Shot, 'at' | 'objects' | 'landed'>,
+  show: readonly string[],
+) {
   return {
     instant: { at, objects },
     show: new Set(show),

@@ -1,17 +1,21 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
+import type { Scenario } from '../src/scenario/types';
 import { bundled } from './bundled';
 
-type Figures = typeof import('./drawFigure');
+type Figures = typeof import('./lessonPages');
 
 /**
  * Compiles scenario files to complete scenarios while building: `import scenario from './x.yaml'`. The page
  * then needs neither the YAML library nor the schemas for what is shipped, and an invalid one fails the build.
  * `./x.yaml?entry` is only what lists show of it, `./x.yaml?picture` what is seen of it before it begins,
- * `./x.yaml?text` the file as it is written. In a build, `headStart` is the address of how its run begins.
+ * `./x.yaml?text` the file as it is written. In a build, `headStart` is the address of how its run begins,
+ * and each of them gets a page of its own below `s/` (docs/links.md).
  */
 export function scenarios(): Plugin {
   let figures: Promise<Figures> | null = null;
+  const shipped = new Map<string, Scenario>();
   return {
     name: 'scenarios',
     enforce: 'pre',
@@ -20,11 +24,12 @@ export function scenarios(): Plugin {
       if (!file.endsWith('.yaml')) return null;
       this.addWatchFile(file);
       const text = readFileSync(file, 'utf8');
-      figures ??= bundled<Figures>('scripts/drawFigure.ts');
+      figures ??= bundled<Figures>('scripts/lessonPages.ts');
       const { read, listed, pictureOf, beginningOf } = await figures;
       const parsed = read(text);
       if ('scenario' in parsed) {
         const { scenario } = parsed;
+        if (/public\/(?:scenarios|examples)\//.test(file)) shipped.set(scenario.id, scenario);
         const parts: Readonly<Record<string, () => unknown>> = {
           text: () => text,
           entry: () => listed(scenario),
@@ -42,6 +47,17 @@ export function scenarios(): Plugin {
           `${line}:${column} ${path}: ${message}; ${remedy}`,
       );
       return this.error(`${file}\n${problems.join('\n')}`);
+    },
+    // Beside the bundle: the page itself never fetches them.
+    async writeBundle({ dir = 'dist' }, bundle) {
+      if (figures === null) return;
+      const { pagesOf, siteOf } = await figures;
+      const fonts = Object.keys(bundle).filter((name) => /^assets\/fonts-.*\.css$/.test(name));
+      const pages = await pagesOf([...shipped.values()], siteOf(process.env.ORRERY_SITE), fonts);
+      for (const [path, content] of pages) {
+        mkdirSync(dirname(join(dir, path)), { recursive: true });
+        writeFileSync(join(dir, path), content);
+      }
     },
   };
 }

@@ -282,7 +282,7 @@ const FIELDS: Readonly<Record<string, Field>> = {
   },
 };
 
-const KNOWN: ReadonlySet<string> = new Set([...Object.keys(FIELDS), 'a']);
+export const KNOWN: ReadonlySet<string> = new Set([...Object.keys(FIELDS), 'a']);
 
 function readSeconds(text: string): number | null {
   const match = /^(\d{1,6}(?:\.\d{1,6})?)s?$/.exec(text);

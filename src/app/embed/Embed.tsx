@@ -1,7 +1,8 @@
 import '../lesson/lessonPage.css';
 import './embed.css';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Size } from '../../components/panel';
+import type { Figure, Size } from '../../components/panel';
+import { figureOf } from '../../components/panels';
 import { nameOfSelection } from '../../store/selection';
 import { part } from '../../ui/later';
 import { OrreryContext, useOrrery, useOrreryState } from '../../ui/orrery';
@@ -64,7 +65,12 @@ export default function Embed() {
           place !== 'opening' && (
             <p className="embed-nothing" role="alert">
               {words.nothing}{' '}
-              <a className="link" href={location.pathname + location.hash} target="_blank">
+              <a
+                className="link"
+                href={location.pathname + location.hash}
+                target="_blank"
+                rel="noopener"
+              >
                 {words.open}
               </a>
             </p>
@@ -96,7 +102,8 @@ function Scene() {
   const [place, box] = useSize<HTMLDivElement>();
   const stage = useRef<HTMLElement>(null);
   const { size, zoom } = useMemo(() => fitFigure(box ?? { width: 0, height: 0 }), [box]);
-  const room = useMemo(() => roomIn(size), [size]);
+  const asks = useOrreryState(({ run }) => figureOf(run?.input.scenario.figure ?? '')?.asks);
+  const room = useMemo(() => roomIn(size, asks), [size, asks]);
   useLessonKeys(useOrrery().box);
   return (
     <>
@@ -131,8 +138,12 @@ function Scene() {
 
 const MARGIN = 16;
 
-function roomIn({ width, height }: Size) {
-  return { x: MARGIN, y: 0, width: width - 2 * MARGIN, height };
+/** A figure that has its options beside it is made for so much, and keeps to their side of more. */
+const BESIDE = 640;
+
+function roomIn({ width, height }: Size, asks: Figure['asks'] | undefined) {
+  const own = Math.min(width - 2 * MARGIN, asks === 'beside' ? BESIDE : width);
+  return { x: (width - own) / 2, y: 0, width: own, height };
 }
 
 /** The same moment with everything around it. A link, so that no blocker of pop-ups minds it. */
@@ -162,6 +173,7 @@ function FullWindow() {
       // The pointer goes down before the link is read: what plays has a moment by then.
       onPointerDown={session.pause}
       onFocus={session.pause}
+      rel="noopener"
     >
       <span>Orrery</span> ↗
     </a>

@@ -48,8 +48,8 @@ export default function Explored({ foot }: Framed) {
 }
 
 /** Below this a desk's drawing cannot be read; a phone's is taken, which may be longer than the frame. */
-const READABLE = 0.62;
-const PHONE = { width: 358, height: 300 };
+const READABLE = 0.7;
+const PHONE = { width: 358, height: 360 };
 
 function Fitted({ panel, box }: { readonly panel: Panel; readonly box: Size }) {
   const instant = useOrreryState((state) => state.instant);

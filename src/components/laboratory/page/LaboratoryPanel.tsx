@@ -117,7 +117,8 @@ function check(ask: CheckAsk, hear: (news: CheckNews) => void): () => void {
 }
 
 function openScenario(id: string): void {
-  window.location.hash = `/s/${id}`;
+  // A frame shares its history with the page around it.
+  window.location[parent === window ? 'assign' : 'replace'](`#/s/${id}`);
 }
 
 /** The laboratory of CAP and PACELC: the same cut and the same clients for several stores, and what they got. */

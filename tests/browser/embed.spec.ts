@@ -1,0 +1,183 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { type Page, test as plain } from '@playwright/test';
+import sirv from 'sirv';
+import { expect, open, test } from './support/test';
+
+/** A second origin: a dumb host with the site under `/sub/`, and a page that frames whatever its query names. */
+const files = sirv('dist', { dev: true });
+const server = createServer((request, response) => {
+  if (request.url?.startsWith('/sub/')) {
+    request.url = request.url.slice('/sub'.length);
+    return files(request, response);
+  }
+  response.setHeader('Content-Type', 'text/html');
+  response.end(`<link rel="icon" href="data:,"><body style="height:3000px"><script>
+    heard = [];
+    addEventListener('message', ({ data }) => heard.push(data));
+    for (const src of new URLSearchParams(location.search).getAll('frame'))
+      document.body.append(Object.assign(document.createElement('iframe'), { src, width: 400, height: 300 }));
+  </script>`);
+});
+let second = '';
+test.beforeAll(async () => {
+  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
+  second = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+});
+test.afterAll(() => {
+  server.closeAllConnections();
+  server.close();
+});
+
+type News = Record<string, unknown>;
+const heard = (page: Page) => page.evaluate<News[]>('heard');
+const send = (page: Page, message: News) =>
+  page.evaluate((one) => window[0]?.postMessage({ orrery: 1, ...one }, '*'), message);
+const hears = (page: Page, news: News) =>
+  expect.poll(() => heard(page)).toContainEqual(expect.objectContaining(news));
+
+function host(page: Page, ...frames: string[]) {
+  return page.goto(`${second}/?${new URLSearchParams(frames.map((one) => ['frame', one]))}`);
+}
+
+// `plain`: these leave the origin on purpose.
+plain(
+  'a host on another origin drives seek and step, and hears the answer',
+  async ({ page, baseURL }) => {
+    const said: string[] = [];
+    page.on('console', (message) => said.push(message.text()));
+    page.on('pageerror', ({ message }) => said.push(message));
+    await host(
+      page,
+      `${baseURL}/?mode=embed&origin=${second}#/s/minority-leader?step=2`,
+      `${second}/`,
+    );
+    const entries = await page.evaluate(() => history.length);
+    const frame = page.frameLocator('iframe >> nth=0');
+    await hears(page, { type: 'ready', view: 'lesson', step: 2, playing: false });
+    await hears(page, { type: 'height', height: 664 });
+    for (const part of ['[data-entity="etcd/e1"]', '[data-entity="etcd/e3"]', '.say p', '.next'])
+      await expect(frame.locator(part).first()).toBeInViewport({ ratio: 0.99 });
+
+    // A sibling has the host's origin, but is not the host.
+    await page.frames()[2]?.evaluate(() => {
+      parent[0]?.postMessage({ orrery: 1, type: 'setLang', lang: 'ko' }, '*');
+    });
+    await send(page, { type: 'seek', step: 3 });
+    await frame.getByRole('button', { name: /Nothing, until/ }).click();
+    await hears(page, {
+      type: 'answer',
+      step: 3,
+      guess: { kind: 'choice', option: 2 },
+      right: true,
+    });
+    await hears(page, { type: 'step', step: 4 });
+    await send(page, { type: 'step', by: -1 });
+    await send(page, { type: 'getState', id: 'back' });
+    await hears(page, { id: 'back', step: 3, lang: 'en', playing: false });
+
+    await send(page, { type: 'seek', t: 3.5 });
+    await send(page, { type: 'getState', id: 'sought' });
+    await hears(page, { id: 'sought', view: 'explore', t: 3.5 });
+    await expect(frame.locator('[data-entity="etcd/e4"]').first()).toBeInViewport();
+    await expect(frame.getByRole('link', { name: /full window/ })).toHaveAttribute(
+      'href',
+      /^[^?]+#\/s\/minority-leader\?t=3\.5s/,
+    );
+    await send(page, { type: 'seek', t: 9_999, id: 'far' });
+    await hears(page, { type: 'error', id: 'far', path: 't' });
+    await send(page, { type: 'step', by: 2, id: 'bad' });
+    await hears(page, { type: 'error', id: 'bad', path: 'by', remedy: 'write 1 or -1' });
+
+    // All that the reference lists can be sent, and all that it promises has come, with its fields.
+    const reference = readFileSync('docs/embedding.md', 'utf8');
+    for (const [, json = ''] of reference.matchAll(/^\| `(\{.+?\})`/gm))
+      await send(page, JSON.parse(json));
+    await hears(page, { type: 'state', id: 7, lang: 'ko', theme: 'dark', playing: false });
+    const all = await heard(page);
+    expect(all.filter(({ type }) => type === 'error')).toHaveLength(2);
+    const fieldsOf = ({ orrery: _orrery, type, ...rest }: News) => [type, Object.keys(rest).sort()];
+    const promised = [...reference.matchAll(/^\| `(\w+)` +\| (`.+?`) +\|/gm)].map(
+      ([, type, fields = '']) => [type, fields.match(/\w+/g)?.sort()],
+    );
+    expect(Object.fromEntries(all.map(fieldsOf))).toEqual(Object.fromEntries(promised));
+
+    expect(await page.evaluate(() => history.length)).toBe(entries);
+    expect(
+      await page.frames()[1]?.evaluate(() => localStorage.length + sessionStorage.length),
+    ).toBe(0);
+    expect(said).toEqual([]);
+  },
+);
+
+plain(
+  'a host that the address does not name is not obeyed and hears nothing',
+  async ({ page, baseURL }) => {
+    await host(
+      page,
+      `${baseURL}/?mode=embed&origin=https://course.example#/s/minority-leader?step=3`,
+    );
+    const frame = page.frameLocator('iframe');
+    const option = frame.getByRole('button', { name: /An error/ });
+    await expect(option).toBeVisible();
+    // Untouched, the frame leaves the wheel to the page.
+    await page.mouse.move(100, 100);
+    await page.mouse.wheel(0, 4);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+    await send(page, { type: 'setLang', lang: 'ko' });
+    await send(page, { type: 'getState' });
+    await option.click();
+    await expect(frame.locator('.option.was')).toContainText('Nothing, until');
+    // Messages of one window keep their order.
+    await page.frames()[1]?.evaluate(() => parent.postMessage({ type: 'last' }, '*'));
+    await expect.poll(() => heard(page)).toEqual([{ type: 'last' }]);
+  },
+);
+
+test('the example page drives its frame and shows the answer', async ({ cold }) => {
+  await cold.goto('/host/');
+  await cold.getByRole('button', { name: 'To the question' }).click();
+  await cold
+    .frameLocator('iframe')
+    .getByRole('button', { name: /An error/ })
+    .click();
+  await expect(cold.locator('output')).toContainText('step 3 was answered wrongly');
+});
+
+plain(
+  "a lesson's own page under a sub-path: an article without JavaScript, the lesson with it",
+  async ({ browser, page }) => {
+    const address = `${second}/sub/s/minority-leader/`;
+    const reader = await browser.newPage({ javaScriptEnabled: false });
+    const missing: string[] = [];
+    reader.on('response', (one) => one.ok() || missing.push(one.url()));
+    await reader.goto(address);
+    await expect(reader.locator('#ko figure svg svg')).toBeVisible();
+    const right = reader.locator('#en .right').first();
+    await expect(right).toBeHidden();
+    await reader.locator('summary').first().click();
+    await expect(right).toHaveText('Nothing, until it gives up');
+    await expect(right).toBeVisible();
+    expect(missing).toEqual([]);
+    await reader.close();
+
+    await page.goto(`${address}?step=3&mode=embed`);
+    await page.waitForURL(`${second}/sub/?mode=embed#/s/minority-leader?step=3`);
+    await expect(page.locator('.embed .say')).toContainText('What will the writer hear?');
+
+    for (const file of [...readdirSync('public/scenarios'), ...readdirSync('public/examples')]) {
+      const png = readFileSync(`dist/s/${file.replace('.yaml', '')}/card.png`);
+      expect([png.toString('latin1', 1, 4), png.readUInt32BE(16)]).toEqual(['PNG', 1200]);
+    }
+  },
+);
+
+test("Share gives an untouched lesson's own page", async ({ page, baseURL }) => {
+  await open(page, '#/s/minority-leader?step=2');
+  await page.getByText('More', { exact: true }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
+    `${baseURL}/s/minority-leader/?step=2`,
+  );
+});
