@@ -82,7 +82,9 @@ export async function coverOf(scenario: Scenario): Promise<Readonly<Record<Lang,
   const at = Math.min(COME_UP, 'at' in poster ? poster.at : COME_UP);
   while (!history.isComplete && history.computedUntil < at) history.extend(200);
   const world = history.worldAt(history.stepAt(at));
-  const objects = observe(world, at, (id) => history.event(id), history.watched);
+  const seen = observe(world, at, (id) => history.event(id), history.watched);
+  // What is on its way would lie across the names.
+  const objects = new Map([...seen].filter(([, { kind }]) => kind !== 'flight'));
   const isKube = scenario.cluster.kube != null;
   const figure = figureOf(isKube ? 'cluster' : 'ring');
   if (figure === null) throw new Error('there are figures of a cluster and of a ring');

@@ -65,6 +65,8 @@ export function createPainter(css: string) {
 
   function flatten(markup: string): Flat {
     document.body.innerHTML = markup;
+    // The ground has the card's own colour, and would count as drawn.
+    for (const ground of document.body.querySelectorAll('path.piece, rect.plain')) ground.remove();
     const classes = new Set(markup.match(/[\w-]+/g));
     const looks = new Map<Element, Map<string, string>>();
     for (const { selector, needs, paints } of rules)
@@ -89,8 +91,10 @@ export function createPainter(css: string) {
       top += Number(drawing.getAttribute('height'));
       return group.replaceAll('&nbsp;', '\u00a0');
     });
-    const svg = drawings.join('');
-    const box = new Resvg(documentOf(svg), { font: FONT }).getBBox();
+    const read = new Resvg(documentOf(drawings.join('')), { font: FONT });
+    // With its letters as outlines: setting them is what takes the time.
+    const svg = read.toString().replace(/^<svg[^>]*>|<\/svg>\s*$/g, '');
+    const box = read.getBBox();
     if (box === undefined) throw new Error('a first picture is empty');
     const [x, y] = [Math.floor(box.x) - AIR, Math.floor(box.y) - AIR];
     const [width, height] = [Math.ceil(box.width) + 2 * AIR, Math.ceil(box.height) + 2 * AIR];

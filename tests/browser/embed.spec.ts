@@ -57,7 +57,12 @@ plain(
     const frame = page.frameLocator('iframe >> nth=0');
     await hears(page, { type: 'ready', view: 'lesson', step: 2, playing: false });
     await hears(page, { type: 'height', height: 664 });
-    for (const part of ['[data-entity="etcd/e1"]', '[data-entity="etcd/e3"]', '.say p', '.next'])
+    for (const part of [
+      '[data-entity="etcd/e1"] .body',
+      '[data-entity="etcd/e3"] .body',
+      '.say p',
+      '.next',
+    ])
       await expect(frame.locator(part).first()).toBeInViewport({ ratio: 0.99 });
 
     // A sibling has the host's origin, but is not the host.
