@@ -116,8 +116,8 @@ lesson:
     clauses:
       - en: "Local reads are quicker and answer more, but some are old."
         ko: "로컬 읽기는 더 빠르고 더 많이 답하지만 일부는 낡았어요."
-      - en: "Cut-off writes still fail, so it is not at the top."
-        ko: "끊긴 쪽의 쓰기는 여전히 실패해서 맨 위는 아니에요."
+      - en: "Writes are counted too, and those still fail when cut off."
+        ko: "쓰기도 함께 세는데, 끊긴 쪽의 쓰기는 여전히 실패해요."
     noteRef: E4
   - stop: { moment: heal, plus: 1ms }
     from: { moment: heal, plus: -5ms }
@@ -173,24 +173,10 @@ lesson:
     noteRef: E4
   - stop: 15001ms
     clauses:
-      - en: "It is not at the top: under a Partition,"
-        ko: "맨 위가 아니죠. 분할(P) 때는"
-      - en: "etcd gives up answers for Consistency. That is PC."
-        ko: "일관성(C)을 위해 답을 포기하니 PC예요."
-    noteRef: E4
-  - stop: 15002ms
-    clauses:
-      - en: "It is not at the left: Else, without a cut,"
-        ko: "맨 왼쪽도 아니죠. 그 밖(E)의 평소에는"
-      - en: "etcd gives up time for Consistency. That is EC."
-        ko: "일관성(C)을 위해 속도를 포기하니 EC예요."
-    noteRef: E4
-  - stop: 15003ms
-    clauses:
-      - en: "PACELC asks both: under a Partition, Availability or Consistency?"
-        ko: "PACELC는 분할(P) 때 가용성(A)과 일관성(C),"
-      - en: "Else, low Latency or Consistency?"
-        ko: "그 밖(E)에는 지연(L)과 일관성 중 고르기예요."
+      - en: "Under a Partition etcd gives up answers for Consistency: PC."
+        ko: "분할(P) 때 etcd는 일관성(C)을 위해 답을 포기해요. PC예요."
+      - en: "Else it gives up time for it: EC."
+        ko: "평소(E)에는 속도를 포기해요. EC예요."
     noteRef: E4
 closing:
   takeaway:

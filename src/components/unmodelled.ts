@@ -261,7 +261,7 @@ const GAPS: readonly Gap[] = [
     ],
   },
   {
-    at: /^CustomResourceDefinition\..*\.(x-kubernetes-validations|allOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
+    at: /^CustomResourceDefinition\..*\.(x-kubernetes-validations|allOf|anyOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
     en: () => [
       'CEL rules, combined schemas and conversion webhooks of a definition are not modelled, so they refuse and change nothing',
       'types, required, enum, bounds, patterns and defaults do hold',
@@ -378,11 +378,11 @@ const GAPS: readonly Gap[] = [
     at: /^Pod\.spec\.(initC|c)ontainers\.\d+\.resources\.limits\.memory$/,
     unless: (limit) => !TINY.test(limit),
     en: (limit) => [
-      `Use of memory is not modelled yet, so a limit of ${limit} is taken to be enough`,
+      `A container uses no memory unless its image says so (uses), so a limit of ${limit} is taken to be enough`,
       'a real container that needs more is OOMKilled or does not start',
     ],
     ko: (limit) => [
-      `메모리 사용량은 아직 모델에 없어서 ${limit} 제한도 충분한 것으로 쳐요`,
+      `이미지에 uses가 없으면 메모리를 쓰지 않는 것으로 보아 ${limit} 제한도 충분한 것으로 쳐요`,
       '실제 컨테이너는 더 필요하면 OOMKilled 되거나 시작하지 못해요',
     ],
   },

@@ -1,3 +1,4 @@
+import { widthOf } from '../../../ui/marks';
 import type { LatencyModel, NetworkView } from '../../network/types';
 import type { FigureProps } from '../../panel';
 import type { LaneView, ReaderView } from '../laneView';
@@ -114,6 +115,10 @@ export function layoutStory(input: StoryInput): StoryMarks {
       : null;
   const lost = lane.durability?.lost ?? 0;
   const pitch = isSmall ? 8 : 16;
+  const besidePile =
+    show.has('alone') && !isSmall
+      ? (nodes[0]?.x ?? 0) + 2 * pitch + widthOf(fate?.text ?? '', 28) / 2
+      : 0;
   return {
     ...strip,
     nodes,
@@ -153,7 +158,7 @@ export function layoutStory(input: StoryInput): StoryMarks {
       bow: places.length > 1 ? form.y - top - form.r - (isSmall ? 24 : 40) : 0,
       isSmall,
     }),
-    fate: fate && { ...fate, x: room.x + room.width / 2, y: measures.fact },
+    fate: fate && { ...fate, x: Math.max(room.x + room.width / 2, besidePile), y: measures.fact },
   };
 }
 
