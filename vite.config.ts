@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { licences } from './scripts/viteLicences.ts';
 import { lostLinks } from './scripts/viteLostLinks.ts';
 import { scenarios } from './scripts/viteScenarios.ts';
 
@@ -57,7 +58,7 @@ const VISITS = [
   // their reasons come with the first click.
   {
     name: 'shared',
-    test: /src\/ui\/(?![wW]hy|card|asking|axis|[cC]odeEditor)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|sharing\/EditButton\.tsx$|components\/(?:explanation|kubelet\/types)\.ts$/,
+    test: /src\/ui\/(?![wW]hy|card|keptText|asking|axis|[cC]odeEditor)[^/]+$|node_modules\/d3-selection\/|app\/lesson\/(?:Sentence|segments|questions)\.tsx?$|sharing\/EditButton\.tsx$|components\/(?:explanation|kubelet\/types)\.ts$/,
     priority: 3,
   },
   // Figures read quantities too, and would fetch all verbs for it.
@@ -150,12 +151,22 @@ const windowUnits = {
   },
 };
 
+const shipped = licences();
+
 export default defineConfig({
   base: './',
   css: { postcss: { plugins: [windowUnits] } },
-  plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage()],
+  plugins: [
+    react(),
+    scenarios(),
+    lostLinks(),
+    shipped.page,
+    contentSecurityPolicy(),
+    preloadPage(),
+  ],
   worker: {
     format: 'es',
+    plugins: () => [shipped.worker],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },

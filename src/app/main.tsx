@@ -91,6 +91,10 @@ void window.orrery.ready.then(async () => {
   await lessonPicture();
   await idle();
   void import('../ui/styles/fonts');
+  void import('./sharing/leaving').then(
+    ({ keepWhenLeft }) => keepWhenLeft(store, address),
+    () => undefined,
+  );
   return prepareForSilence();
 });
 

@@ -36,6 +36,7 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
   etcd: benchEtcd,
   link: benchLink,
   checker: benchChecker,
+  memory: async (asked) => (await import('./bench/memory')).benchMemory(asked),
   // Loaded for itself: the others need neither Vite nor a browser.
   frames: async () => (await import('./bench/frames')).benchFrames(),
   board: async (asked) => (await import('./bench/board')).benchBoard(asked),

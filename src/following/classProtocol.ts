@@ -3,6 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import mqtt from 'mqtt';
 import * as v from 'valibot';
+import { count, type Showing, short, showingSchema } from './showingSchema';
 
 /**
  * A class that follows, over MQTT 3.1.1 on WebSocket with any broker; docs/following.md is its reference. What travels
@@ -10,27 +11,7 @@ import * as v from 'valibot';
  * whoever has the address can listen and answer, but not lead.
  */
 
-const count = v.pipe(v.number(), v.finite(), v.minValue(0));
-const short = v.pipe(v.string(), v.maxLength(200));
-
-const showingSchema = v.object({
-  /** A link's fragment. */
-  link: v.string(),
-  /** Another one with whatever the presenter does; the same while only time passes. */
-  cue: count,
-  isPlaying: v.boolean(),
-  /** Milliseconds into the film of a lesson's step; null = it is over, or there is none. */
-  millis: v.nullable(count),
-  /** Virtual microseconds at which Explore stops playing; null = at the end. */
-  until: v.nullable(count),
-  /** The lesson's step from which Explore was entered, counted from 0. */
-  cameFrom: v.optional(count),
-  /** Steps whose questions are answered or passed over. */
-  passed: v.pipe(v.array(count), v.maxLength(100)),
-  /** Names the vote that is open, or was last; '' = none. */
-  poll: short,
-});
-export type Showing = v.InferOutput<typeof showingSchema>;
+export type { Showing };
 
 /** `showing` null = the class is over. */
 const stateSchema = v.object({ number: count, showing: v.nullable(showingSchema) });

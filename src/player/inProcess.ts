@@ -2,6 +2,7 @@ import type { ClusterWorld } from '../components/contract';
 import { partsOf, type ViewObject } from '../components/list';
 import { observe, viewEvent } from '../components/observe';
 import type { RunInput, UserAction } from '../scenario/types';
+import type { Bounds } from './bounds';
 import type { EventPace } from './eventPace';
 import type { HeadStart } from './headStart';
 import type { Inquiry } from './inquiry';
@@ -56,6 +57,8 @@ export class InProcessPlayer implements Player {
   private pace: EventPace | null = null;
   /** Counts what was opened: work for a run ends with the next one. */
   private opened = 0;
+
+  constructor(private readonly bounds?: Bounds) {}
 
   /** Runs an input to its end and stands at its start: for whoever looks at no picture meanwhile. */
   async load(input: RunInput): Promise<Frame> {
@@ -196,7 +199,7 @@ export class InProcessPlayer implements Player {
     if (ticket !== this.opened) throw new Superseded();
     // Branches of one scenario share their past, so they are kept together.
     if (this.runs?.holds(input) !== true)
-      this.runs = new Runs(input.scenario, input.seed, parts, undefined, liveOf(input, opening));
+      this.runs = new Runs(input.scenario, input.seed, parts, this.bounds, liveOf(input, opening));
     this.run?.leave();
     this.run = new OpenRun(this.runs, input, opening);
     this.cursor = { at: 0, step: 0 };

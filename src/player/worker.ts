@@ -12,7 +12,7 @@ const sender = new Sender();
 setTimeout(() => void fetchAhead(), 3_000);
 
 addEventListener('message', (event: MessageEvent<Request>) => {
-  const { id } = event.data;
+  const id = event.data?.id;
   answer(event.data).then(
     (value) => reply({ id, answer: value }),
     (error: unknown) =>
@@ -45,6 +45,8 @@ async function answer(request: Request): Promise<unknown> {
       return player.foresee(request.input);
     case 'ping':
       return null;
+    default:
+      throw new Error('the simulation knows no such call');
   }
 }
 

@@ -88,7 +88,13 @@ class WorkerPlayer implements Player {
 
   private begin(): Worker {
     const worker = this.create();
-    worker.onmessage = (event: MessageEvent<Reply>) => this.hear(event.data);
+    worker.onmessage = (event: MessageEvent<Reply>) => {
+      try {
+        this.hear(event.data);
+      } catch {
+        this.restart('the simulation cannot be understood');
+      }
+    };
     worker.onerror = (event) => {
       event.preventDefault();
       this.restart(event.message || 'the simulation worker has stopped');
@@ -158,6 +164,7 @@ class WorkerPlayer implements Player {
   }
 
   private hear(reply: Reply): void {
+    if (!(reply.id >= -1 && reply.id < this.calls)) throw new RangeError();
     this.silent = 0;
     if ('grown' in reply) {
       const run = this.receiver.unpack(reply.grown);
@@ -167,9 +174,9 @@ class WorkerPlayer implements Player {
       return;
     }
     const waiting = this.waiting.get(reply.id);
-    this.waiting.delete(reply.id);
     if ('error' in reply) waiting?.reject(new Error(reply.error));
     else waiting?.resolve(reply.answer);
+    this.waiting.delete(reply.id);
     if (reply.id !== this.opens) return;
     this.opens = null;
     for (const [id, { call }] of this.waiting) this.post(id, call);

@@ -62,9 +62,16 @@ export function readDone(shelf: () => Shelf): Done {
   }
 }
 
+/** Only the latest visit is news: of the other lessons another tab may know more. */
 export function writeDone(shelf: () => Shelf, done: Done): void {
+  const all = new Map<string, Visit>();
+  for (const one of [...done, ...readDone(shelf), ...done.slice(-1)]) {
+    const isFinished = one.isFinished || all.get(one.lesson)?.isFinished === true;
+    all.delete(one.lesson);
+    all.set(one.lesson, { ...one, isFinished });
+  }
   try {
-    shelf().setItem(key, JSON.stringify(done));
+    shelf().setItem(key, JSON.stringify([...all.values()]));
   } catch {
     // Storage is full or forbidden: the marks hold until the page is closed.
   }

@@ -24,6 +24,21 @@ export function unanswered(guesses: Guesses): Guesses {
   );
 }
 
+/** Guesses from a storage or from another window, without what is none. */
+export function readGuesses(raw: unknown): Guesses {
+  const isGuess = (guess?: Record<string, unknown>) =>
+    ({
+      choice: Number.isInteger(guess?.option),
+      entity: typeof guess?.entity === 'string',
+      order: Array.isArray(guess?.order) && guess.order.every(Number.isInteger),
+      number: Number.isFinite(guess?.value),
+    })[typeof guess?.kind === 'string' ? guess.kind : ''] === true;
+  const sound = Object.entries(raw ?? {}).filter(
+    ([, one]) => one?.state === 'skipped' || (one?.state === 'guessed' && isGuess(one.guess)),
+  );
+  return unanswered(Object.fromEntries(sound));
+}
+
 /**
  * The index of the question that stands in the way: the first one at or after the cursor that has neither
  * been answered nor skipped; null = the way is free.

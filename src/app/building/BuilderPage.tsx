@@ -77,8 +77,12 @@ function useArrivals(): boolean {
   useLayoutEffect(() => {
     resume(blank);
     setReady(true);
-    window.addEventListener('storage', readShelf);
-    return () => window.removeEventListener('storage', readShelf);
+    // A page in the back/forward cache hears nothing of other tabs.
+    const news = ['storage', 'pageshow'];
+    for (const type of news) window.addEventListener(type, readShelf);
+    return () => {
+      for (const type of news) window.removeEventListener(type, readShelf);
+    };
   }, []);
   useLayoutEffect(() => {
     if (handed === null) return;

@@ -45,6 +45,9 @@ export const useDrafts = create<Shelf>(() => ({
 }));
 const { getState, setState } = useDrafts;
 
+/** What this page last saw in the storage, by name. */
+const seen = new Map<string, string>();
+
 /** null = storage is denied, or full. */
 function guarded<T>(use: () => T): T | null {
   try {
@@ -64,6 +67,7 @@ export function readShelf(): void {
       .map(([key, text]) => [key.slice(KEY.length), text] as const),
     ...[...all].filter(([name]) => unsaved.includes(name)),
   ]);
+  for (const [name, text] of found) if (!unsaved.includes(name)) seen.set(name, text);
   setState({ all: found, open: { ...open, text: found.get(open.name) ?? open.text } });
 }
 
@@ -107,12 +111,27 @@ export function keepBeside({ name, text }: Draft): void {
 }
 
 export function keep({ name, text }: Draft): void {
-  const isSaved = guarded(() => localStorage.setItem(KEY + name, text)) !== null;
+  const isSaved =
+    guarded(() => {
+      const theirs = localStorage.getItem(KEY + name);
+      if (theirs !== null && theirs !== text && theirs !== seen.get(name)) setAside(name, theirs);
+      localStorage.setItem(KEY + name, text);
+      seen.set(name, text);
+    }) !== null;
   setState(({ all, unsaved }) => ({
     all: new Map(all).set(name, text),
     unsaved: [...unsaved.filter((one) => one !== name), ...(isSaved ? [] : [name])],
   }));
   openDraft(name);
+}
+
+/** What another tab has written while this one slept becomes a draft of its own. Throws where there is no room. */
+function setAside(name: string, text: string): void {
+  readShelf();
+  const aside = freeName(name);
+  localStorage.setItem(KEY + aside, text);
+  seen.set(name, text);
+  readShelf();
 }
 
 /** Behind the open draft, as they are written: its run applies them first. */

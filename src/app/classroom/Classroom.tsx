@@ -9,6 +9,7 @@ import { Modal } from '../shell/Modal';
 import { brokerUrl, createRoom, pageWith, type Room } from './audience';
 import { ClassDialog } from './ClassDialog';
 import { useClassWords } from './classTexts';
+import { keptAs, leadSchema } from './heard';
 import { kept } from './role';
 import { pollOf } from './showing';
 
@@ -23,9 +24,9 @@ function roomOf(orrery: Orrery): Room {
   const room = createRoom(orrery);
   rooms.set(orrery.store, room);
   const { role } = orrery.store.getState().view;
-  const led = kept('led');
+  const led = keptAs(leadSchema, 'led');
   if (role === 'own' ? kept('windows') !== null : role !== 'follower') room.joinWindows();
-  if (role === 'own' && led !== null) room.lead(JSON.parse(led));
+  if (role === 'own' && led !== null) room.lead(led);
   return room;
 }
 

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { QuestionAnswer } from '../../player/types';
 import { type Guess, isRight } from '../../store/guesses';
 import { TERMS, termsBefore } from '../../ui/glossary';
+import { NotKept, useKeptText } from '../../ui/keptText';
 import { chooseFrom, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { Words } from '../lesson/Sentence';
@@ -11,6 +12,7 @@ import { useFacts, useScreen } from '../lesson/watching';
 import { isKeptBy } from '../shell/keymap';
 import type { Room } from './audience';
 import { useClassWords } from './classTexts';
+import { handsSchema, keptAs } from './heard';
 import { kept } from './role';
 import { pollOf } from './showing';
 
@@ -31,6 +33,8 @@ export function minutesOf(millis: number): string {
   const seconds = Math.max(0, Math.floor(millis / 1_000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
+
+const NOTES = 'orrery.notes.';
 
 /** The document's notes, the words that this step is the first to use, and the presenter's own lines. */
 export function Notes() {
@@ -61,31 +65,14 @@ export function Notes() {
           <b>{name[lang]}</b>: {does[lang]}
         </p>
       ))}
-      <OwnNote key={`${id} ${step}`} name={`orrery.notes.${id}.${step + 1}`} />
+      <OwnNote key={`${id} ${step}`} name={`${NOTES}${id}.${step + 1}`} />
     </section>
   );
 }
 
 function OwnNote({ name }: { readonly name: string }) {
   const words = useClassWords();
-  const [text, setText] = useState(() => {
-    try {
-      return localStorage.getItem(name) ?? '';
-    } catch {
-      return '';
-    }
-  });
-  const [isKept, setKept] = useState(true);
-  function write(now: string): void {
-    setText(now);
-    try {
-      if (now === '') localStorage.removeItem(name);
-      else localStorage.setItem(name, now);
-      setKept(true);
-    } catch {
-      setKept(false);
-    }
-  }
+  const [text, write] = useKeptText('localStorage', name, '');
   return (
     <>
       <textarea
@@ -100,7 +87,7 @@ function OwnNote({ name }: { readonly name: string }) {
           window.dispatchEvent(new KeyboardEvent('keydown', { key: event.key }));
         }}
       />
-      {!isKept && <p role="alert">{words.notKept}</p>}
+      <NotKept prefix={NOTES} file="notes.txt" />
     </>
   );
 }
@@ -136,7 +123,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Answer
   const told = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
   const explained = ask.explain.length > 0 ? ask.explain : (told ?? []);
   const things = useCandidates(frame, question, ask.kind === 'entity');
-  const [hands, setHands] = useState<Hands>(() => JSON.parse(kept(`hands ${question}`) ?? '{}'));
+  const [hands, setHands] = useState<Hands>(() => keptAs(handsSchema, `hands ${question}`) ?? {});
   const [talksSince, setTalk] = useState<number | null>(null);
   const now = useNow();
   const isOpen = useOrreryState(({ place }) => place.page === 'lesson' && place.step === index);

@@ -2,11 +2,11 @@ import { createStore } from 'zustand/vanilla';
 import type { FollowState, Showing, Tally } from '../../following/classProtocol';
 import type { Place } from '../../store/place';
 import { changeView } from '../../store/store';
-import type { Lang, Theme } from '../../store/view';
 import { later } from '../../ui/later';
 import type { Orrery } from '../../ui/orrery';
 import type { News, Order } from './brokerThread';
 import threadUrl from './brokerThread?worker&url';
+import { type Message, readMessage, type Wall } from './heard';
 import { kept } from './role';
 import { createMirror, NO_RUN, type Shown, type Telling, tellShown } from './showing';
 
@@ -27,15 +27,6 @@ export interface RoomState {
   readonly hasBegun: boolean;
 }
 
-interface Wall {
-  readonly width: number;
-  readonly height: number;
-  readonly theme: Theme;
-  readonly line: FollowState | null;
-  /** null = no class follows. */
-  readonly tally: Tally | null;
-}
-
 export interface Lead {
   readonly broker: string;
   /** Where phones find this page, if not where this window does. */
@@ -48,17 +39,6 @@ export interface Lead {
 const TOUCH = 2_000;
 
 const NOBODY: Tally = { present: 0, polls: {} };
-
-/** State, not commands: whoever comes late or has missed something needs only the last message. */
-type Message =
-  | { readonly type: 'hello' | 'gone' | 'class' }
-  | { readonly type: 'wall'; readonly wall: Wall }
-  | {
-      readonly type: 'shown';
-      readonly shown: Shown;
-      readonly lang: Lang;
-      readonly round: RoomState['round'];
-    };
 
 later(() => fetch(threadUrl).then((answer) => answer.blob()));
 
@@ -139,8 +119,9 @@ export function createRoom(orrery: Orrery) {
     if (role === 'own') post({ type: 'wall', wall: { ...size, line, tally: line && tally } });
   }
 
-  function onMessage({ data: message }: MessageEvent<Message>): void {
-    switch (message.type) {
+  function onMessage({ data }: MessageEvent<unknown>): void {
+    const message = readMessage(data);
+    switch (message?.type) {
       case 'hello':
         tellWall();
         driving?.again();
@@ -180,6 +161,7 @@ export function createRoom(orrery: Orrery) {
     else {
       addEventListener('resize', tellWall);
       addEventListener('pagehide', () => post({ type: 'gone' }));
+      addEventListener('pageshow', tellWall);
       store.subscribe((now, before) => now.view.theme !== before.view.theme && tellWall());
       state.subscribe(tellWall);
       tellWall();

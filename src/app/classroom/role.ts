@@ -18,20 +18,26 @@ export function roleOf({ location, history }: Window): Partial<View> {
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (asked.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (asked.has('class')) return { classroom: 'class' };
-  const presenting = kept('presenting') as Theme | null;
+  const presenting = kept('presenting')?.match(/^(?:light|dark|projector)$/)?.[0] as Theme;
   return {
     ...((kept('windows') ?? kept('led')) !== null && { classroom: 'joined' }),
-    ...(presenting !== null && { presenting, theme: 'projector' }),
+    ...(presenting && { presenting, theme: 'projector' }),
   };
 }
 
+/** What the browser would not store. */
+const refused = new Map<string, string | null>();
+
 /** For this tab, across a reload; null forgets. Where nothing may be stored, a reload ends the class. */
 export function kept(name: string, value?: string | null): string | null {
+  const key = `orrery.class.${name}`;
   try {
-    if (value === null) sessionStorage.removeItem(`orrery.class.${name}`);
-    else if (value !== undefined) sessionStorage.setItem(`orrery.class.${name}`, value);
-    return sessionStorage.getItem(`orrery.class.${name}`);
+    if (value === undefined && !refused.has(name)) return sessionStorage.getItem(key);
+    if (value === null) sessionStorage.removeItem(key);
+    else if (value !== undefined) sessionStorage.setItem(key, value);
+    if (value !== undefined) refused.delete(name);
   } catch {
-    return value ?? null;
+    if (value !== undefined) refused.set(name, value);
   }
+  return value ?? refused.get(name) ?? null;
 }

@@ -19,7 +19,7 @@ export interface Shown extends Showing {
 }
 
 /** What is open on the wall, though no link says it. */
-const OPEN = [
+export const OPEN = [
   'isBlack',
   'qrOpen',
   'maximized',

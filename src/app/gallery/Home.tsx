@@ -1,3 +1,4 @@
+import { LicencesButton } from '../shell/LicencesButton';
 import './home.css';
 import { useEffect, useState } from 'react';
 import { BUILDER, NEW_LESSON, PENDING } from '../../store/place';
@@ -124,6 +125,7 @@ function Jumps({
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [isOpen, setOpen] = useState(false);
+  const hasProgress = useOrreryState(({ done }) => done.length > 0);
   return (
     <footer className="home-jumps">
       <span>{say('jump.label')}</span>
@@ -159,6 +161,12 @@ function Jumps({
       <button type="button" className="btn" aria-pressed={isNote} onClick={onNote}>
         {say('jump.note')}
       </button>
+      <LicencesButton />
+      {hasProgress && !canStore() && (
+        <p className="look" role="status">
+          {say('home.notKept')}
+        </p>
+      )}
     </footer>
   );
 }
@@ -211,4 +219,15 @@ function useCatalogue(): ShelfState {
     };
   }, [library, attempt]);
   return shelf;
+}
+
+/** Whether there is room for about as much as the progress of all lessons takes. */
+function canStore(): boolean {
+  try {
+    localStorage.setItem('orrery.room', ' '.repeat(4_000));
+    localStorage.removeItem('orrery.room');
+    return true;
+  } catch {
+    return false;
+  }
 }

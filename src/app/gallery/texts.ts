@@ -13,6 +13,8 @@ const en = {
   'home.loading': 'Reading the lessons',
   'home.failed': 'The list of lessons could not be read.',
   'home.retry': 'Try again',
+  'home.notKept':
+    'This browser’s storage is full or denied: your progress and settings last until this page is closed.',
   'home.begin': 'Begin',
   'home.enter': 'Press Enter',
   'home.whatThen': 'What happens when you press Enter?',
@@ -47,6 +49,8 @@ const en = {
 } as const;
 
 const ko: Readonly<Record<keyof typeof en, string>> = {
+  'home.notKept':
+    '브라우저 저장 공간이 가득 찼거나 막혀 있어요. 진도와 설정은 이 페이지를 닫을 때까지만 남아요.',
   'home.model': '이 페이지 안에서 움직이는 쿠버네티스 모형이에요. 멈추고, 끊고, 되감아 보세요.',
   'home.modelShort': '움직이는 쿠버네티스 모형이에요. 멈추고, 끊고, 되감아 보세요.',
   'home.next': '다음: {{question}}',

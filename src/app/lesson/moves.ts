@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Guess, Guesses } from '../../store/guesses';
+import { readGuesses, unanswered } from '../../store/guesses';
 import { selectionOfName } from '../../store/selection';
 import { type Store, select } from '../../store/store';
 import type { Orrery } from '../../ui/orrery';
@@ -137,9 +138,7 @@ export function keepGuesses(store: Store): () => void {
   return store.subscribe(({ guesses }, before) => {
     if (guesses === before.guesses || Object.keys(guesses).length === 0) return;
     // What is right is asked of the run each time.
-    const own = Object.fromEntries(
-      Object.entries(guesses).map(([index, guess]) => [index, { ...guess, answer: null }]),
-    );
+    const own = unanswered(guesses);
     try {
       window.sessionStorage.setItem(KEPT, JSON.stringify({ name, guesses: own }));
     } catch {
@@ -152,9 +151,9 @@ function read(name: string): Guesses | null {
   try {
     const kept = JSON.parse(window.sessionStorage.getItem(KEPT) ?? 'null') as {
       readonly name: string;
-      readonly guesses: Guesses;
+      readonly guesses: unknown;
     } | null;
-    return kept?.name === name ? kept.guesses : null;
+    return kept?.name === name ? readGuesses(kept.guesses) : null;
   } catch {
     return null;
   }

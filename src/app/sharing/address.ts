@@ -34,6 +34,8 @@ export interface Address {
   urlOf(link: Link): Promise<string>;
   /** Remembers this moment as an entry of its own: Back returns to it. */
   keepMoment(): void;
+  /** Whether it says what is on the stage. */
+  isWritten(): boolean;
   dismissNotice(): void;
   /** Opens the address once more, after something in it could not be fetched; whether it worked. */
   followAgain(): Promise<boolean>;
@@ -263,6 +265,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       isKeeping = true;
       onChange();
     },
+    isWritten: () => settledName === (momentName(store.getState()) ?? ''),
     dismissNotice() {
       const { place } = store.getState();
       if (place.page !== 'opening') store.setState({ place: { ...place, notice: null } });

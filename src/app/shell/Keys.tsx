@@ -4,6 +4,7 @@ import type { Lang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { groupedRows, isPrinting, type KeyGroup } from './keyCaps';
 import { everywhereRows, type KeyRow, type KeyText, lessonRows } from './keymap';
+import { LicencesButton } from './LicencesButton';
 import { Modal } from './Modal';
 
 /** The list of keys, printed from the map that the keyboard obeys. */
@@ -44,6 +45,7 @@ export default function KeysDialog() {
           <SingleKeys />
           <footer>
             <span className="look">{words.keys.hint}</span>
+            <LicencesButton />
             <button type="button" className="btn" onClick={close}>
               {words.keys.close}
             </button>

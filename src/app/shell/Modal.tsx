@@ -32,7 +32,8 @@ export function Modal({ className, labelledBy, label, onClose, onKeyDown, childr
       className={`framed ${className}`}
       aria-labelledby={labelledBy}
       aria-label={label}
-      onClose={onClose}
+      // React lets it rise from a dialog that was opened in this one.
+      onClose={({ target }) => target === ref.current && onClose()}
       onClick={closeFromOutside}
       onKeyDown={onKeyDown}
     >

@@ -1,5 +1,6 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
 import { obstacleToActing } from '../../../store/acting';
+import { NotKept, useKeptText } from '../../../ui/keptText';
 import { later } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import {
@@ -29,6 +30,8 @@ export const EXAMPLES = {
   fullest: 'min(100, 100 * node.requested.cpu / max(1, node.allocatable.cpu))',
 };
 
+const RULES = 'orrery.rule ';
+
 interface FormProps {
   readonly target: string;
   readonly profile: WrittenProfile;
@@ -46,7 +49,9 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
   const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const [strategy, setStrategy] = useState(type);
   const scenario = useOrreryState(({ run }) => run?.input.scenario.id);
-  const [expression, setExpression] = useDraft(`${scenario} ${schedulerNameOf(profile)}`, written);
+  // What is typed outlasts the form: a look at another tab, or a reload, loses no rule.
+  const key = `${RULES}${scenario} ${schedulerNameOf(profile)} ${written}`;
+  const [expression, setExpression] = useKeptText('sessionStorage', key, written);
   const verdict = useVerdict(expression);
 
   const weights = new Map(pluginsAt(profile, 'score').map(({ name, weight }) => [name, weight]));
@@ -78,6 +83,7 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
     <>
       <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
         <ExpressionField source={expression} verdict={verdict} onChange={setExpression} />
+        <NotKept prefix={RULES} file="rules.txt" />
         {[...weights].map(([name, weight]) => (
           <label key={name}>
             <span lang="en">{name}</span>×
@@ -116,26 +122,6 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
       {preview?.(isSound ? tuned(profile, changes) : null)}
     </>
   );
-}
-
-/** What is typed over `written` outlasts the form: a look at another tab, or a reload, loses no rule. */
-function useDraft(where: string, written: string) {
-  const key = `orrery.rule ${where} ${written}`;
-  const [draft, setDraft] = useState(() => stored((shelf) => shelf.getItem(key)) ?? written);
-  const type = (text: string) => {
-    setDraft(text);
-    stored((shelf) => shelf.setItem(key, text));
-  };
-  return [draft, type] as const;
-}
-
-/** null = nothing may be stored here. */
-function stored<T>(reach: (shelf: Storage) => T): T | null {
-  try {
-    return reach(window.sessionStorage);
-  } catch {
-    return null;
-  }
 }
 
 type Verdict = Mistake | 'sound' | 'awaited' | 'unfetched';
