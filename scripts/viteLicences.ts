@@ -130,10 +130,12 @@ function workIn(folder: string): Work {
   return { group: licence === 'OFL-1.1' ? 'fonts' : 'code', name, version, licence, source, text };
 }
 
-/** Of a package that only names the MIT licence: the notice of its README, and the licence's words from our own. */
+/** Of a package that only names the MIT licence: the notice of its README or its author, and the licence's words from our own. */
 function mitOf(folder: string): string[] {
   const readme = join(folder, 'README.md');
   const notice = existsSync(readme) && /^Copyright .*/m.exec(readFileSync(readme, 'utf8'))?.[0];
+  const { author } = manifestOf(folder);
+  const holder = notice || (author && `Copyright ${author.name ?? author}`);
   const own = readFileSync('LICENSE', 'utf8');
-  return notice ? [notice, own.slice(own.indexOf('Permission is'))] : [];
+  return holder ? [holder, own.slice(own.indexOf('Permission is'))] : [];
 }

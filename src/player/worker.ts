@@ -46,7 +46,7 @@ async function answer(request: Request): Promise<unknown> {
     case 'ping':
       return null;
     default:
-      throw new Error('the simulation knows no such call');
+      throw new Error('no such call');
   }
 }
 

@@ -92,7 +92,7 @@ class WorkerPlayer implements Player {
       try {
         this.hear(event.data);
       } catch {
-        this.restart('the simulation cannot be understood');
+        this.restart('the simulation worker is garbled');
       }
     };
     worker.onerror = (event) => {

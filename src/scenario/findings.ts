@@ -11,6 +11,7 @@ export function finding(path: Path, message: string, remedy: string): Finding {
 /** Looks into valibot's schemas: which fields and which ways of writing there are at a place. */
 interface Shape {
   readonly type: string;
+  readonly pipe?: readonly Shape[];
   readonly entries?: Readonly<Record<string, Shape>>;
   readonly wrapped?: Shape;
   readonly options?: readonly unknown[];
@@ -60,6 +61,9 @@ function fitting(shapes: readonly Shape[], value: unknown): Shape[] {
 /** The schemas behind optional, nullable, union and variant. */
 function ways(shape: Shape): Shape[] {
   if (shape.wrapped !== undefined) return ways(shape.wrapped);
+  // A short form is written out first, and then has the fields.
+  const long = shape.type === 'unknown' && shape.pipe?.find(({ entries }) => entries);
+  if (long) return [long];
   if ((shape.type === 'union' || shape.type === 'variant') && shape.options !== undefined) {
     return shape.options.flatMap((option) => ways(option as Shape));
   }

@@ -85,6 +85,18 @@ describe('a session', () => {
     expect(hand.isAsked).toBe(false);
   });
 
+  it('neither leaps nor hurries after an hour without a frame, as in a hidden tab that others follow', async () => {
+    const { session, at, hand, play } = await opened({ at: 0 });
+    session.play();
+    await play(1);
+    hand.tick(3_600_000);
+    await session.settled();
+    // A tenth of a second at 10×, and then 50 ms as ever.
+    expect(at()).toBe(second);
+    await play(1);
+    expect(at()).toBe(1.5 * second);
+  });
+
   it('asks for time on screen where every event is to be seen, and for the truth when it stops', async () => {
     const { store, player, session, at, play } = await opened({ at: 0 });
     changeView(store, { rate: 'events' });

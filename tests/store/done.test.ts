@@ -34,6 +34,20 @@ describe('what is done', () => {
     expect(readDone(() => shelf)).toEqual(store.getState().done);
   });
 
+  it('of two tabs adds up, and what one has finished stays finished', () => {
+    const shelf = shelfWith(null);
+    const [one, other] = [createOrreryStore(), createOrreryStore()];
+    for (const tab of [one, other]) tab.subscribe(({ done }) => writeDone(() => shelf, done));
+    markStep(other, 'quorum-loss', 1);
+    markStep(one, 'quorum-loss', 4);
+    markDone(one, 'first-election');
+    markStep(other, 'first-election', 2);
+    expect(readDone(() => shelf)).toEqual([
+      { lesson: 'quorum-loss', step: 4, isFinished: false },
+      { lesson: 'first-election', step: 2, isFinished: true },
+    ]);
+  });
+
   it('is empty where nothing may be stored, or something else was', () => {
     const denied = () => {
       throw new Error('denied');

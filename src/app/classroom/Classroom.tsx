@@ -10,7 +10,7 @@ import { brokerUrl, createRoom, pageWith, type Room } from './audience';
 import { ClassDialog } from './ClassDialog';
 import { useClassWords } from './classTexts';
 import { keptAs, leadSchema } from './heard';
-import { kept } from './role';
+import { kept } from './tabMemory';
 import { pollOf } from './showing';
 
 const Speaker = part(() => import('./Speaker'), { isPage: true });

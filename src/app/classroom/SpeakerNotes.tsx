@@ -13,7 +13,7 @@ import { isKeptBy } from '../shell/keymap';
 import type { Room } from './audience';
 import { useClassWords } from './classTexts';
 import { handsSchema, keptAs } from './heard';
-import { kept } from './role';
+import { kept } from './tabMemory';
 import { pollOf } from './showing';
 
 /** What only the presenter sees of a step: notes, and the answers with the hands that each has got. */

@@ -3,6 +3,9 @@ import type { Theme, View } from '../../store/view';
 /** Parameters of the window rather than of a moment. They stand before the `#`, where every link leaves them alone. */
 const OWN = /[?&]((?:mode=(?:speaker|mirror)|(?:follow|room)=[^&]*))(?=&|$)/g;
 
+/** Begins the keys of what a tab keeps of its class. */
+export const KEPT = 'orrery.class.';
+
 /** What the address says that this window is in a class. Who has written it behind the `#` means the same. */
 export function roleOf({ location, history }: Window): Partial<View> {
   // Course pages write `&amp;`, and chats hang a full stop on.
@@ -18,26 +21,17 @@ export function roleOf({ location, history }: Window): Partial<View> {
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (asked.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (asked.has('class')) return { classroom: 'class' };
-  const presenting = kept('presenting')?.match(/^(?:light|dark|projector)$/)?.[0] as Theme;
+  const presenting = stored('presenting')?.match(/^(?:light|dark|projector)$/)?.[0] as Theme;
   return {
-    ...((kept('windows') ?? kept('led')) !== null && { classroom: 'joined' }),
+    ...((stored('windows') ?? stored('led')) !== null && { classroom: 'joined' }),
     ...(presenting && { presenting, theme: 'projector' }),
   };
 }
 
-/** What the browser would not store. */
-const refused = new Map<string, string | null>();
-
-/** For this tab, across a reload; null forgets. Where nothing may be stored, a reload ends the class. */
-export function kept(name: string, value?: string | null): string | null {
-  const key = `orrery.class.${name}`;
+function stored(name: string): string | null {
   try {
-    if (value === undefined && !refused.has(name)) return sessionStorage.getItem(key);
-    if (value === null) sessionStorage.removeItem(key);
-    else if (value !== undefined) sessionStorage.setItem(key, value);
-    if (value !== undefined) refused.delete(name);
+    return sessionStorage.getItem(KEPT + name);
   } catch {
-    if (value !== undefined) refused.set(name, value);
+    return null;
   }
-  return value ?? refused.get(name) ?? null;
 }

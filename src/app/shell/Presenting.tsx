@@ -3,7 +3,7 @@ import { useCallback, useEffect } from 'react';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { kept } from '../classroom/role';
+import { kept } from '../classroom/tabMemory';
 import { type Finder, lessonCommandFor, useKeyboard } from './keymap';
 
 /** Milliseconds that the pointer rests before it and the buttons go. */

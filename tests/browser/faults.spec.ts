@@ -1,0 +1,219 @@
+import { readFileSync } from 'node:fs';
+import { chromium, type Page } from '@playwright/test';
+import { begun, expect, expectAccessible, open, ready, saveData, snapshot, test } from './support/test';
+
+/** What a browser may do to the page, and what the person then sees. */
+
+const RUN = '#/s/minority-leader?t=1s&free=1&lang=en&rate=0.1';
+
+const go = (page: Page, hash: string) => page.evaluate((to) => window.location.assign(to), hash);
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Scenario as YAML' });
+
+/** Whether the browser would ask before it lets the page go. */
+function warns(page: Page): Promise<boolean> {
+  return page.evaluate(() => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })));
+}
+
+async function downloaded(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name, exact: true }).click(),
+  ]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+const FAULTS = {
+  /** Really, to the last letter. */
+  full: () => {
+    for (const shelf of [localStorage, sessionStorage])
+      for (let size = 2 ** 22, text = ''; size >= 1 && shelf.length <= 1; size /= 2)
+        try {
+          shelf.setItem('', text + 'x'.repeat(size));
+          text += 'x'.repeat(size);
+        } catch {
+          // Half as much, then.
+        }
+  },
+  /** As where all cookies are blocked. */
+  denied: () => {
+    for (const name of ['localStorage', 'sessionStorage'])
+      Object.defineProperty(window, name, {
+        get() {
+          throw new DOMException('Access is denied for this document.', 'SecurityError');
+        },
+      });
+  },
+};
+
+const isFull = process.env.ORRERY_FULL === '1';
+
+for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as const))
+  test(`storage that is ${fault}: notes, progress and drafts say so, stay, and leave as files`, async ({ cold: page, context }) => {
+    await saveData(context);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.addInitScript(FAULTS[fault]);
+    await page.goto('/?mode=speaker&room=a#/s/minority-leader?lang=en');
+    const note = page.getByRole('textbox', { name: /Your own note/ });
+    await note.fill('Ask the back row.');
+    await expect(page.getByRole('alert')).toHaveText(/storage is full or denied/);
+    await note.press('PageDown');
+    await expect(note).toHaveValue('');
+    await note.fill('Then wait.');
+    await expect(page.getByRole('alert')).toHaveCount(1);
+    await note.press('PageUp');
+    await expect(note).toHaveValue('Ask the back row.');
+    expect(await warns(page)).toBe(true);
+    expect(await downloaded(page, 'Download it')).toBe(
+      '# minority-leader.1\nAsk the back row.\n\n# minority-leader.2\nThen wait.\n',
+    );
+    expect(await warns(page)).toBe(false);
+
+    await open(page, '#/s/minority-leader?step=2&lang=en');
+    await go(page, '#/');
+    await expect(page.locator('.home-jumps')).toContainText('last until this page is closed');
+    await go(page, '#/build');
+    await editor(page).press('ControlOrMeta+a');
+    await page.keyboard.insertText('# mine');
+    await expect(page.getByRole('alert')).toHaveText(/^Not saved: my-cluster/);
+    await go(page, '#/');
+    await expect(page.locator('.home-jumps')).toBeVisible();
+    expect(await warns(page)).toBe(true);
+    await go(page, '#/build');
+    expect(await downloaded(page, 'Download')).toBe('# mine');
+  });
+
+test('a rule that cannot be stored says so, and outlasts its form', async ({ page }) => {
+  await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
+  const rule = page.locator('[data-form="scoring"] textarea');
+  const written = await rule.inputValue();
+  await page.evaluate(FAULTS.full);
+  await rule.fill('42');
+  for (const name of ['Queue', 'Scoring']) await page.getByRole('button', { name }).click();
+  await expect(rule).toHaveValue('42');
+  await expect(page.getByRole('alert')).toHaveText(/storage is full or denied/);
+  expect(await warns(page)).toBe(true);
+  await rule.fill(written);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  expect(await warns(page)).toBe(false);
+});
+
+test('two tabs keep both their progress, preferences and drafts', async ({ reloading: one }) => {
+  const other = await one.context().newPage();
+  // It hears nothing of the first, like a tab that the browser has frozen.
+  await other.addInitScript(() => addEventListener('storage', (event) => event.stopImmediatePropagation()));
+  await open(other, '#/');
+  await open(one, '#/s/first-election?step=2');
+  await one.keyboard.press('m');
+  await open(other, '#/s/minority-leader?step=3');
+  await other.keyboard.press('?');
+  await other.getByRole('switch').click();
+  await open(other, '#/build');
+  await expect(editor(other)).toBeVisible();
+  await open(one, '#/build');
+  const stored = (key: string) => other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
+  for (const [page, text] of [[one, '# one'], [other, '# other']] as const) {
+    await editor(page).press('ControlOrMeta+a');
+    await page.keyboard.insertText(text);
+    await expect.poll(() => stored('draft/my-cluster')).toBe(text);
+  }
+  expect(await stored('draft/my-cluster-2')).toBe('# one');
+  expect(JSON.parse((await stored('lessons')) ?? '')).toMatchObject([
+    { lesson: 'first-election', step: 1 },
+    { lesson: 'minority-leader', step: 2 },
+  ]);
+  expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({ reducedMotion: true, letterKeys: false });
+  await other.close();
+});
+
+function hide(page: Page, hidden: boolean): Promise<void> {
+  return page.evaluate(async (value) => {
+    Object.defineProperty(document, 'hidden', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+    await window.orrery?.settled();
+  }, hidden);
+}
+
+async function play(page: Page): Promise<void> {
+  const { at, playback } = await snapshot(page);
+  if (playback !== 'playing') await page.keyboard.press('k');
+  await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(at);
+}
+
+test('a tab that is hidden pauses, and stands there when it is seen again', async ({ page }) => {
+  await open(page, RUN);
+  await play(page);
+  await hide(page, true);
+  // The frame that was on its way still arrives.
+  await ready(page);
+  const { at } = await snapshot(page);
+  await hide(page, false);
+  expect(await snapshot(page)).toMatchObject({ at, playback: 'paused' });
+  await page.evaluate(() => Reflect.deleteProperty(document, 'hidden'));
+});
+
+/** Does a deed, leaves the page while it plays, and goes Back. Says where it stood. */
+async function leaveAndReturn(page: Page): Promise<number> {
+  await open(page, RUN);
+  await page.waitForFunction(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/leaving-')));
+  await page.keyboard.press('c');
+  await page.getByRole('button', { name: 'Write to etcd' }).click();
+  await expect.poll(() => snapshot(page)).toMatchObject({ branch: 'B' });
+  await ready(page);
+  await play(page);
+  await page.evaluate(() => {
+    Object.assign(window, { isOld: true });
+    addEventListener('pagehide', () => localStorage.setItem('stood', document.documentElement.dataset.time ?? ''));
+  });
+  await page.goto('/icon.svg');
+  await page.goBack({ waitUntil: 'commit' });
+  await begun(page);
+  await ready(page);
+  return Number(await page.evaluate(() => localStorage.getItem('stood')));
+}
+
+test('Back to a page that the browser has not kept: the same instant and branch', async ({ reloading: page }) => {
+  const at = await leaveAndReturn(page);
+  expect(await page.evaluate(() => 'isOld' in window)).toBe(false);
+  expect(await snapshot(page)).toMatchObject({ at, branch: 'B', playback: 'paused' });
+});
+
+test('Back to a page in the back/forward cache: it is the old one, and its worker plays on', async ({ baseURL, launchOptions }) => {
+  const browser = await chromium.launch({ ...launchOptions,
+ // The headless shell has the cache only when it is asked for.
+ args: [...(launchOptions.args ?? []), '--enable-bfcache'], ignoreDefaultArgs: ['--disable-back-forward-cache'] });
+  try {
+    const context = await browser.newContext({ baseURL: baseURL ?? '' });
+    await saveData(context);
+    const page = await context.newPage();
+    const at = await leaveAndReturn(page);
+    expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
+    const back = await snapshot(page);
+    expect(back).toMatchObject({ branch: 'B', playback: 'paused' });
+    // One frame may have been on its way: a tenth of a second at most, at this rate.
+    expect(Math.abs(back.at - at)).toBeLessThanOrEqual(10_000);
+    await play(page);
+  } finally {
+    await browser.close();
+  }
+});
+
+test('the licences of all that is bundled are reached from home and from help', async ({ page }) => {
+  await open(page, '#/?lang=en');
+  await page.getByRole('button', { name: 'Licences' }).click();
+  const dialog = page.locator('dialog.licences');
+  await expect(dialog).toContainText('github.com/kieler/elkjs');
+  const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+  // With what comes only through others: into the page, and inside a worker's library.
+  const wanted = [...Object.keys(dependencies), 'scheduler', 'mqtt-packet', 'Kubernetes', 'etcd'];
+  const listed = await dialog.locator('summary b').allTextContents();
+  expect(wanted.filter((name) => !listed.includes(name))).toEqual([]);
+  await dialog.getByText('elkjs', { exact: true }).click();
+  await expect(dialog.locator('[open] pre')).toContainText('Eclipse Public License');
+  if (isFull) await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await open(page, '#/?lang=ko');
+  await page.keyboard.press('?');
+  await page.locator('.keys-dialog').getByRole('button', { name: '라이선스' }).click();
+  await dialog.getByRole('button', { name: '닫기' }).click();
+  await expect(page.locator('.keys-dialog').getByRole('button', { name: '라이선스' })).toBeFocused();
+});
