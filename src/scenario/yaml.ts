@@ -43,7 +43,12 @@ interface File {
 
 export function fileOf(text: string, lineCounter = new LineCounter()): File {
   // The library compares every key with every other; `repeatedKeys` looks at each once.
-  const options = { lineCounter, uniqueKeys: false, prettyErrors: false, logLevel: 'error' } as const;
+  const options = {
+    lineCounter,
+    uniqueKeys: false,
+    prettyErrors: false,
+    logLevel: 'error',
+  } as const;
   const all = [...parseAllDocuments(text, options)];
   const isEmpty = ({ contents, errors }: Document) =>
     errors.length === 0 && (contents === null || (isScalar(contents) && contents.value === null));

@@ -29,21 +29,28 @@ import { readPreferences } from '../../src/store/preferences';
 import { createOrreryStore } from '../../src/store/store';
 import { node, pod, read } from '../sim/pending/dumps';
 import { damagedJson, damagedText, damagedValue } from '../support/mutate';
-import { libraryOf, stage } from './support/stage';
+import { fileOf, libraryOf, stage } from './support/stage';
 
 /** 10,000 damaged links, files and messages in the full run, 300 every day: each is used, or refused in words. */
 
 const ALL = process.env.ORRERY_FULL === '1' ? 10_000 : 300;
 
 /** `use` says whether it took the input. Both must happen, or the damage is too much or too little to show anything. */
-async function feed<T>(percent: number, inputs: fc.Arbitrary<T>, use: (input: T) => boolean | Promise<boolean>) {
+async function feed<T>(
+  percent: number,
+  inputs: fc.Arbitrary<T>,
+  use: (input: T) => boolean | Promise<boolean>,
+) {
   const outcomes = new Set<boolean>();
   const faults = new Map<string, string>();
   for (const input of fc.sample(inputs, (ALL * percent) / 100))
     try {
       outcomes.add(await use(input));
     } catch (error) {
-      const where = String((error as Error).stack).split('\n').slice(0, 3).join(' ');
+      const where = String((error as Error).stack)
+        .split('\n')
+        .slice(0, 3)
+        .join(' ');
       faults.set(where, JSON.stringify(input).slice(0, 700));
     }
   expect([...faults]).toEqual([]);
@@ -68,7 +75,16 @@ async function begin(input: Parameters<typeof historyOf>[0]): Promise<void> {
 
 describe('links', () => {
   const DEEDS = [
-    [2_000_000, 'partition', { groups: [['e1', 'e2', 'e3'], ['e4', 'e5']] }],
+    [
+      2_000_000,
+      'partition',
+      {
+        groups: [
+          ['e1', 'e2', 'e3'],
+          ['e4', 'e5'],
+        ],
+      },
+    ],
     [500_000, 'put', { key: 'x', value: '1', via: 'e1' }],
     [1_500_000, 'heal', {}],
   ];
@@ -93,10 +109,13 @@ describe('links', () => {
 
   test('that are whole, around damaged deeds', () =>
     feed(10, damagedValue([DEEDS]), async (deeds) =>
-      opens(`#/s/minority-leader?a=${await encodePayload(deeds)}`)));
+      opens(`#/s/minority-leader?a=${await encodePayload(deeds)}`),
+    ));
 
   test('that are whole, around a damaged document', () =>
-    feed(10, damagedValue(documents), async (document) => opens(`#/x/${await encodePayload(document)}`)));
+    feed(10, damagedValue(documents), async (document) =>
+      opens(`#/x/${await encodePayload(document)}`),
+    ));
 });
 
 describe('files', () => {
@@ -104,7 +123,12 @@ describe('files', () => {
     feed(14, fc.oneof(damagedText(files), damagedJson(documents)), async (text) => {
       const parsed = parseScenario(text);
       if ('scenario' in parsed) await begin({ scenario: parsed.scenario, seed: 1, actions: [] });
-      else expect(parsed.problems[0]).toMatchObject({ message: expect.stringMatching(/./), remedy: expect.stringMatching(/./), line: expect.any(Number) });
+      else
+        expect(parsed.problems[0]).toMatchObject({
+          message: expect.stringMatching(/./),
+          remedy: expect.stringMatching(/./),
+          line: expect.any(Number),
+        });
       return 'scenario' in parsed;
     }));
 
@@ -113,9 +137,13 @@ describe('files', () => {
     const rules = {
       tolerations: [{ key: 'gpu', operator: 'Exists', effect: 'NoSchedule' }],
       affinity: {
-        podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: 'zone' }] },
+        podAntiAffinity: {
+          requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: 'zone' }],
+        },
       },
-      topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector }],
+      topologySpreadConstraints: [
+        { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector },
+      ],
     };
     const items = [
       node('a', { taints: [{ key: 'gpu', effect: 'NoSchedule' }] }, { zone: 'a' }),
@@ -162,7 +190,10 @@ describe('files', () => {
       const window = { sessionStorage: shelf, location: { hash, search: '' } } as unknown as Window;
       vi.stubGlobal('window', window).stubGlobal('sessionStorage', shelf);
       const { theme, lang } = readPreferences(() => shelf);
-      const store = createOrreryStore(roleOf(window), readDone(() => shelf));
+      const store = createOrreryStore(
+        roleOf(window),
+        readDone(() => shelf),
+      );
       expect(store.getState().view.presenting).toBeNull();
       markStep(store, 'quorum-loss', 1);
       writeDone(() => shelf, store.getState().done);
@@ -205,17 +236,21 @@ describe('messages', () => {
       client.publish(`orrery/1/${room}/state`, name + signature + body);
     }
     const votes = damagedJson([{ voter: 'two', poll: showing.poll, choice: '{}' }]);
-    await feed(4, fc.tuple(damagedJson([showing, { ...showing, more: [1, 2, 3, 4, 5, 6] }]), votes), async ([state, vote]) => {
-      client.publish(`orrery/1/${room}/votes`, vote);
-      say(state);
-      await new Promise<void>((done) => {
-        onGood = done;
-        say(JSON.stringify({ ...showing, link: 'good' }));
-      });
-      const one = heard.pop();
-      if (one !== undefined) await resolve(await parseLink(one.link), one.link, library);
-      return one !== undefined;
-    });
+    await feed(
+      4,
+      fc.tuple(damagedJson([showing, { ...showing, more: [1, 2, 3, 4, 5, 6] }]), votes),
+      async ([state, vote]) => {
+        client.publish(`orrery/1/${room}/votes`, vote);
+        say(state);
+        await new Promise<void>((done) => {
+          onGood = done;
+          say(JSON.stringify({ ...showing, link: 'good' }));
+        });
+        const one = heard.pop();
+        if (one !== undefined) await resolve(await parseLink(one.link), one.link, library);
+        return one !== undefined;
+      },
+    );
     client.publish(`orrery/1/${room}/votes`, '{"voter":"three","poll":"","choice":""}');
     await expect.poll(() => present, { timeout: 20_000 }).toBeGreaterThan(1);
     await Promise.all([phone.close(), presenter.end(), client.endAsync()]);
@@ -229,7 +264,12 @@ describe('messages', () => {
     const guesses = { 1: { state: 'guessed', guess: { kind: 'choice', option: 0 }, answer: null } };
     const tally = { present: 2, polls: { a: { b: 1 } } };
     const real = [
-      { type: 'shown', lang: 'en', round: 1, shown: { ...showing, guesses, view: { isBlack: false } } },
+      {
+        type: 'shown',
+        lang: 'en',
+        round: 1,
+        shown: { ...showing, guesses, view: { isBlack: false } },
+      },
       { type: 'wall', wall: { width: 800, height: 600, theme: 'dark', line: 'connected', tally } },
     ];
     await feed(8, damagedValue(real), async (data) => {
@@ -241,15 +281,21 @@ describe('messages', () => {
     });
   });
 
-  describe('on the wire', async () => {
-    const scenario = { ...((await library.find('first-election')) as Scenario), until: 2_000_000 };
+  describe('on the wire', () => {
+    const scenario = {
+      ...(parseScenario(fileOf('first-election')) as { scenario: Scenario }).scenario,
+      until: 2_000_000,
+    };
     const input = { scenario, seed: 1, actions: [] };
     const opening = { at: 'start', branch: 'A', others: {}, breaks: [] } as const;
 
     test('the worker answers each call, and then a good one', async () => {
       let hear = (_event: { data: unknown }) => {};
       let onReply = (_reply: Reply) => {};
-      vi.stubGlobal('addEventListener', (_type: string, listener: typeof hear) => (hear = listener));
+      vi.stubGlobal(
+        'addEventListener',
+        (_type: string, listener: typeof hear) => (hear = listener),
+      );
       vi.stubGlobal('postMessage', (reply: Reply) => 'grown' in reply || onReply(reply));
       // Else it would fetch all components ahead.
       vi.useFakeTimers({ toFake: ['setTimeout'] });
@@ -272,14 +318,20 @@ describe('messages', () => {
       await feed(5, damagedValue(calls), async (call) => {
         const reply = await ask(typeof call === 'object' && call ? { input, ...call } : call);
         if ('error' in reply) expect(reply.error).toMatch(/./);
-        expect(await ask({ id: 2, call: 'open', input, opening })).toMatchObject({ answer: { frame: { at: 0 } } });
+        expect(await ask({ id: 2, call: 'open', input, opening })).toMatchObject({
+          answer: { frame: { at: 0 } },
+        });
         return !('error' in reply);
       });
     });
 
     test('the page replaces a worker that it cannot understand, and its call is settled', async () => {
       const grown = { names: ['A'], patch: { f: { timelines: { v: {} } } } };
-      const real = [{ id: 0, answer: { run: grown } }, { id: 0, error: 'no' }, { id: 0, grown }];
+      const real = [
+        { id: 0, answer: { run: grown } },
+        { id: 0, error: 'no' },
+        { id: 0, grown },
+      ];
       vi.useFakeTimers();
       await feed(3, damagedValue(real), async (data) => {
         const workers: Worker[] = [];

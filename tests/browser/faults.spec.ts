@@ -1,6 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
-import { begun, expect, expectAccessible, open, ready, saveData, snapshot, test } from './support/test';
+import {
+  begun,
+  expect,
+  expectAccessible,
+  open,
+  ready,
+  saveData,
+  snapshot,
+  test,
+} from './support/test';
 
 /** What a browser may do to the page, and what the person then sees. */
 
@@ -11,7 +20,9 @@ const editor = (page: Page) => page.getByRole('textbox', { name: 'Scenario as YA
 
 /** Whether the browser would ask before it lets the page go. */
 function warns(page: Page): Promise<boolean> {
-  return page.evaluate(() => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  return page.evaluate(
+    () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
+  );
 }
 
 async function downloaded(page: Page, name: string): Promise<string> {
@@ -48,7 +59,10 @@ const FAULTS = {
 const isFull = process.env.ORRERY_FULL === '1';
 
 for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as const))
-  test(`storage that is ${fault}: notes, progress and drafts say so, stay, and leave as files`, async ({ cold: page, context }) => {
+  test(`storage that is ${fault}: notes, progress and drafts say so, stay, and leave as files`, async ({
+    cold: page,
+    context,
+  }) => {
     await saveData(context);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.addInitScript(FAULTS[fault]);
@@ -100,7 +114,9 @@ test('a rule that cannot be stored says so, and outlasts its form', async ({ pag
 test('two tabs keep both their progress, preferences and drafts', async ({ reloading: one }) => {
   const other = await one.context().newPage();
   // It hears nothing of the first, like a tab that the browser has frozen.
-  await other.addInitScript(() => addEventListener('storage', (event) => event.stopImmediatePropagation()));
+  await other.addInitScript(() =>
+    addEventListener('storage', (event) => event.stopImmediatePropagation()),
+  );
   await open(other, '#/');
   await open(one, '#/s/first-election?step=2');
   await one.keyboard.press('m');
@@ -110,8 +126,12 @@ test('two tabs keep both their progress, preferences and drafts', async ({ reloa
   await open(other, '#/build');
   await expect(editor(other)).toBeVisible();
   await open(one, '#/build');
-  const stored = (key: string) => other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
-  for (const [page, text] of [[one, '# one'], [other, '# other']] as const) {
+  const stored = (key: string) =>
+    other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
+  for (const [page, text] of [
+    [one, '# one'],
+    [other, '# other'],
+  ] as const) {
     await editor(page).press('ControlOrMeta+a');
     await page.keyboard.insertText(text);
     await expect.poll(() => stored('draft/my-cluster')).toBe(text);
@@ -121,7 +141,10 @@ test('two tabs keep both their progress, preferences and drafts', async ({ reloa
     { lesson: 'first-election', step: 1 },
     { lesson: 'minority-leader', step: 2 },
   ]);
-  expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({ reducedMotion: true, letterKeys: false });
+  expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({
+    reducedMotion: true,
+    letterKeys: false,
+  });
   await other.close();
 });
 
@@ -154,7 +177,9 @@ test('a tab that is hidden pauses, and stands there when it is seen again', asyn
 /** Does a deed, leaves the page while it plays, and goes Back. Says where it stood. */
 async function leaveAndReturn(page: Page): Promise<number> {
   await open(page, RUN);
-  await page.waitForFunction(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/leaving-')));
+  await page.waitForFunction(() =>
+    performance.getEntriesByType('resource').some(({ name }) => name.includes('/leaving-')),
+  );
   await page.keyboard.press('c');
   await page.getByRole('button', { name: 'Write to etcd' }).click();
   await expect.poll(() => snapshot(page)).toMatchObject({ branch: 'B' });
@@ -162,7 +187,9 @@ async function leaveAndReturn(page: Page): Promise<number> {
   await play(page);
   await page.evaluate(() => {
     Object.assign(window, { isOld: true });
-    addEventListener('pagehide', () => localStorage.setItem('stood', document.documentElement.dataset.time ?? ''));
+    addEventListener('pagehide', () =>
+      localStorage.setItem('stood', document.documentElement.dataset.time ?? ''),
+    );
   });
   await page.goto('/icon.svg');
   await page.goBack({ waitUntil: 'commit' });
@@ -171,16 +198,24 @@ async function leaveAndReturn(page: Page): Promise<number> {
   return Number(await page.evaluate(() => localStorage.getItem('stood')));
 }
 
-test('Back to a page that the browser has not kept: the same instant and branch', async ({ reloading: page }) => {
+test('Back to a page that the browser has not kept: the same instant and branch', async ({
+  reloading: page,
+}) => {
   const at = await leaveAndReturn(page);
   expect(await page.evaluate(() => 'isOld' in window)).toBe(false);
   expect(await snapshot(page)).toMatchObject({ at, branch: 'B', playback: 'paused' });
 });
 
-test('Back to a page in the back/forward cache: it is the old one, and its worker plays on', async ({ baseURL, launchOptions }) => {
-  const browser = await chromium.launch({ ...launchOptions,
- // The headless shell has the cache only when it is asked for.
- args: [...(launchOptions.args ?? []), '--enable-bfcache'], ignoreDefaultArgs: ['--disable-back-forward-cache'] });
+test('Back to a page in the back/forward cache: it is the old one, and its worker plays on', async ({
+  baseURL,
+  launchOptions,
+}) => {
+  const browser = await chromium.launch({
+    ...launchOptions,
+    // The headless shell has the cache only when it is asked for.
+    args: [...(launchOptions.args ?? []), '--enable-bfcache'],
+    ignoreDefaultArgs: ['--disable-back-forward-cache'],
+  });
   try {
     const context = await browser.newContext({ baseURL: baseURL ?? '' });
     await saveData(context);
@@ -197,8 +232,11 @@ test('Back to a page in the back/forward cache: it is the old one, and its worke
   }
 });
 
-test('the licences of all that is bundled are reached from home and from help', async ({ page }) => {
+test('the licences of all that is bundled are reached from home and from help', async ({
+  page,
+}) => {
   await open(page, '#/?lang=en');
+  await page.locator('.home-bar summary').click();
   await page.getByRole('button', { name: 'Licences' }).click();
   const dialog = page.locator('dialog.licences');
   await expect(dialog).toContainText('github.com/kieler/elkjs');
@@ -215,5 +253,7 @@ test('the licences of all that is bundled are reached from home and from help', 
   await page.keyboard.press('?');
   await page.locator('.keys-dialog').getByRole('button', { name: '라이선스' }).click();
   await dialog.getByRole('button', { name: '닫기' }).click();
-  await expect(page.locator('.keys-dialog').getByRole('button', { name: '라이선스' })).toBeFocused();
+  await expect(
+    page.locator('.keys-dialog').getByRole('button', { name: '라이선스' }),
+  ).toBeFocused();
 });

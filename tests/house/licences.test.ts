@@ -27,6 +27,8 @@ test('a bundled package has its entry, with the licence that we choose, its text
 });
 
 test('one whose licence is not allowed, or has no text, is refused by name', () => {
-  expect(() => bundle('viral', 'MIT AND GPL-3.0-only', 'All of it.')).toThrow(/viral .* not allowed/);
+  expect(() => bundle('viral', 'MIT AND GPL-3.0-only', 'All of it.')).toThrow(
+    /viral .* not allowed/,
+  );
   expect(() => bundle('mute', 'MIT')).toThrow(/mute .* no file/);
 });

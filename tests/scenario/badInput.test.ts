@@ -212,8 +212,12 @@ describe('a broken document', () => {
 
   test('with a slip beside a short form is told of the slip alone', () => {
     const head = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: a, title: A }\n';
-    const parsed = parseScenario(`${head}cluster: { nodes: 1, storage: { driver: csi, reclaimPolcy: Retain } }`);
-    expect(parsed).toMatchObject({ problems: [{ remedy: expect.stringContaining('reclaimPolicy') }] });
+    const parsed = parseScenario(
+      `${head}cluster: { nodes: 1, storage: { driver: csi, reclaimPolcy: Retain } }`,
+    );
+    expect(parsed).toMatchObject({
+      problems: [{ remedy: expect.stringContaining('reclaimPolicy') }],
+    });
   });
 
   test('of another version is told apart from nonsense', () => {

@@ -4,12 +4,35 @@ import fc from 'fast-check';
 
 const STRANGE: readonly unknown[] = [
   ...[null, true, false, 0, -1, 0.5, 7, 1e9, 1e308, -1e308, 2 ** 53],
-  ...['', ' ', 'x', '-1s', '1e99h', '0s', '__proto__', 'constructor', '<script>', '\0', '\ud800', '한'],
+  ...[
+    '',
+    ' ',
+    'x',
+    '-1s',
+    '1e99h',
+    '0s',
+    '__proto__',
+    'constructor',
+    '<script>',
+    '\0',
+    '\ud800',
+    '한',
+  ],
   ...[[], [null], [[]], [1, 'x'], {}, { toString: 1 }, 'x'.repeat(5_000)],
 ];
-const MARKS = [...'{}[]:,"\'\\&*!|>%#?=/.-_~ \n\t\0', '%00', '%E0%A4', '---\n', '1e999', '9'.repeat(30)];
+const MARKS = [
+  ...'{}[]:,"\'\\&*!|>%#?=/.-_~ \n\t\0',
+  '%00',
+  '%E0%A4',
+  '---\n',
+  '1e999',
+  '9'.repeat(30),
+];
 
-const edits = fc.array(fc.noBias(fc.tuple(fc.nat(), fc.nat(), fc.nat())), { minLength: 1, maxLength: 3 });
+const edits = fc.array(fc.noBias(fc.tuple(fc.nat(), fc.nat(), fc.nat())), {
+  minLength: 1,
+  maxLength: 3,
+});
 
 function pick<T>(list: readonly T[], n: number): T {
   return list[n % list.length] as T;

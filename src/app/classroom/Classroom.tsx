@@ -10,8 +10,8 @@ import { brokerUrl, createRoom, pageWith, type Room } from './audience';
 import { ClassDialog } from './ClassDialog';
 import { useClassWords } from './classTexts';
 import { keptAs, leadSchema } from './heard';
-import { kept } from './tabMemory';
 import { pollOf } from './showing';
+import { kept } from './tabMemory';
 
 const Speaker = part(() => import('./Speaker'), { isPage: true });
 

@@ -18,8 +18,8 @@ import { backToLesson } from '../playback/depth';
 import { browserClock } from '../playback/drawingLoop';
 import { pageWith, type Room } from './audience';
 import { useClassWords } from './classTexts';
-import { kept } from './tabMemory';
 import { minutesOf, Notes, useNow, Votes } from './SpeakerNotes';
+import { kept } from './tabMemory';
 
 /** The presenter's own screen. What the class sees is the page itself once more, in a frame as large as the wall. */
 export default function Speaker({ room }: { readonly room: Room }) {

@@ -13,8 +13,8 @@ import { isKeptBy } from '../shell/keymap';
 import type { Room } from './audience';
 import { useClassWords } from './classTexts';
 import { handsSchema, keptAs } from './heard';
-import { kept } from './tabMemory';
 import { pollOf } from './showing';
+import { kept } from './tabMemory';
 
 /** What only the presenter sees of a step: notes, and the answers with the hands that each has got. */
 

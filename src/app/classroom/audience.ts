@@ -7,8 +7,8 @@ import type { Orrery } from '../../ui/orrery';
 import type { News, Order } from './brokerThread';
 import threadUrl from './brokerThread?worker&url';
 import { type Message, readMessage, type Wall } from './heard';
-import { kept } from './tabMemory';
 import { createMirror, NO_RUN, type Shown, type Telling, tellShown } from './showing';
+import { kept } from './tabMemory';
 
 /** Who else looks at what this window shows: the presenter's other windows, and the phones of a class. */
 

@@ -3,8 +3,8 @@ import type { FollowState, Tally } from '../../following/classProtocol';
 import { count, showingSchema } from '../../following/showingSchema';
 import { readGuesses } from '../../store/guesses';
 import type { Lang, Theme } from '../../store/view';
-import { kept } from './tabMemory';
 import { OPEN, type Shown } from './showing';
+import { kept } from './tabMemory';
 
 /** What a window hears from the presenter's other ones, or finds in its storage: either may be of another version. */
 

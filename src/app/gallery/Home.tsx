@@ -1,4 +1,3 @@
-import { LicencesButton } from '../shell/LicencesButton';
 import './home.css';
 import { useEffect, useState } from 'react';
 import { BUILDER, NEW_LESSON, PENDING } from '../../store/place';
@@ -161,7 +160,6 @@ function Jumps({
       <button type="button" className="btn" aria-pressed={isNote} onClick={onNote}>
         {say('jump.note')}
       </button>
-      <LicencesButton />
       {hasProgress && !canStore() && (
         <p className="look" role="status">
           {say('home.notKept')}

@@ -1,3 +1,4 @@
+import { useLicences } from '../shell/useLicences';
 import '../../ui/styles/acting.css';
 import { useState } from 'react';
 import { changeView } from '../../store/store';
@@ -62,38 +63,53 @@ function More() {
   const theme = useOrreryState(({ view }) => view.theme);
   const [isOpen, setOpen] = useState(false);
   const label = say('more.label');
+  const licences = useLicences();
   const leave = (changes: Parameters<typeof changeView>[1]) => {
     setOpen(false);
     changeView(store, changes);
   };
   return (
-    <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
-      <fieldset className="menu-list">
-        <legend className="label">{say('more.theme')}</legend>
-        {themes.map((each) => (
-          <button
-            key={each}
-            type="button"
-            aria-pressed={each === theme}
-            onClick={() => changeView(store, { theme: each })}
-          >
-            {say(`more.${each}`)}
+    <>
+      {' '}
+      <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
+        <fieldset className="menu-list">
+          <legend className="label">{say('more.theme')}</legend>
+          {themes.map((each) => (
+            <button
+              key={each}
+              type="button"
+              aria-pressed={each === theme}
+              onClick={() => changeView(store, { theme: each })}
+            >
+              {say(`more.${each}`)}
+            </button>
+          ))}
+        </fieldset>
+        <div className="menu-list">
+          <button type="button" aria-haspopup="dialog" onClick={() => leave({ keysOpen: true })}>
+            {say('more.keys')}
           </button>
-        ))}
-      </fieldset>
-      <div className="menu-list">
-        <button type="button" aria-haspopup="dialog" onClick={() => leave({ keysOpen: true })}>
-          {say('more.keys')}
-        </button>
-        <button
-          type="button"
-          aria-haspopup="dialog"
-          onClick={() => leave({ incoming: { name: '', text: '' } })}
-        >
-          {say('more.open')}
-        </button>
-      </div>
-    </Menu>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => leave({ incoming: { name: '', text: '' } })}
+          >
+            {say('more.open')}
+          </button>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => {
+              setOpen(false);
+              licences.open();
+            }}
+          >
+            {licences.title}
+          </button>
+        </div>
+      </Menu>
+      {licences.dialog}
+    </>
   );
 }
 

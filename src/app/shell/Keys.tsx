@@ -4,14 +4,15 @@ import type { Lang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { groupedRows, isPrinting, type KeyGroup } from './keyCaps';
 import { everywhereRows, type KeyRow, type KeyText, lessonRows } from './keymap';
-import { LicencesButton } from './LicencesButton';
 import { Modal } from './Modal';
+import { useLicences } from './useLicences';
 
 /** The list of keys, printed from the map that the keyboard obeys. */
 export default function KeysDialog() {
   const { store } = useOrrery();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
+  const licences = useLicences();
   const groups = isLesson
     ? ([
         ['lesson', lessonRows],
@@ -45,11 +46,14 @@ export default function KeysDialog() {
           <SingleKeys />
           <footer>
             <span className="look">{words.keys.hint}</span>
-            <LicencesButton />
+            <button type="button" className="link" aria-haspopup="dialog" onClick={licences.open}>
+              {licences.title}
+            </button>
             <button type="button" className="btn" onClick={close}>
               {words.keys.close}
             </button>
           </footer>
+          {licences.dialog}
         </>
       )}
     </Modal>

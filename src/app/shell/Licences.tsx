@@ -54,7 +54,7 @@ export default function Licences({ title, onClose }: Props) {
                     {source !== '' && (
                       <p>
                         {words.source}{' '}
-                        <a href={source} target="_blank" rel="noreferrer">
+                        <a className="link" href={source} target="_blank" rel="noreferrer">
                           {source}
                         </a>
                       </p>

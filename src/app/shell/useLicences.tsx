@@ -6,16 +6,10 @@ const Licences = part(() => import('./Licences'));
 
 export const licenceTitles = { en: { title: 'Licences' }, ko: { title: '라이선스' } } as const;
 
-/** The way to the licences, on home and in the help. */
-export function LicencesButton() {
+/** The way to the licences, from home's menu and from the help: their name, what opens them, and their dialog. */
+export function useLicences() {
   const { title } = licenceTitles[useOrreryState(({ view }) => view.lang)];
   const [isOpen, setOpen] = useState(false);
-  return (
-    <>
-      <button type="button" className="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {title}
-      </button>
-      {isOpen && <Licences title={title} onClose={() => setOpen(false)} />}
-    </>
-  );
+  const dialog = isOpen && <Licences title={title} onClose={() => setOpen(false)} />;
+  return { title, open: () => setOpen(true), dialog };
 }
