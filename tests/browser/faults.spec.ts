@@ -96,57 +96,59 @@ for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as cons
     expect(await downloaded(page, 'Download')).toBe('# mine');
   });
 
-test('a rule that cannot be stored says so, and outlasts its form', async ({ page }) => {
-  await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
-  const rule = page.locator('[data-form="scoring"] textarea');
-  const written = await rule.inputValue();
-  await page.evaluate(FAULTS.full);
-  await rule.fill('42');
-  for (const name of ['Queue', 'Scoring']) await page.getByRole('button', { name }).click();
-  await expect(rule).toHaveValue('42');
-  await expect(page.getByRole('alert')).toHaveText(/storage is full or denied/);
-  expect(await warns(page)).toBe(true);
-  await rule.fill(written);
-  await expect(page.getByRole('alert')).toHaveCount(0);
-  expect(await warns(page)).toBe(false);
-});
-
-test('two tabs keep both their progress, preferences and drafts', async ({ reloading: one }) => {
-  const other = await one.context().newPage();
-  // It hears nothing of the first, like a tab that the browser has frozen.
-  await other.addInitScript(() =>
-    addEventListener('storage', (event) => event.stopImmediatePropagation()),
-  );
-  await open(other, '#/');
-  await open(one, '#/s/first-election?step=2');
-  await one.keyboard.press('m');
-  await open(other, '#/s/minority-leader?step=3');
-  await other.keyboard.press('?');
-  await other.getByRole('switch').click();
-  await open(other, '#/build');
-  await expect(editor(other)).toBeVisible();
-  await open(one, '#/build');
-  const stored = (key: string) =>
-    other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
-  for (const [page, text] of [
-    [one, '# one'],
-    [other, '# other'],
-  ] as const) {
-    await editor(page).press('ControlOrMeta+a');
-    await page.keyboard.insertText(text);
-    await expect.poll(() => stored('draft/my-cluster')).toBe(text);
-  }
-  expect(await stored('draft/my-cluster-2')).toBe('# one');
-  expect(JSON.parse((await stored('lessons')) ?? '')).toMatchObject([
-    { lesson: 'first-election', step: 1 },
-    { lesson: 'minority-leader', step: 2 },
-  ]);
-  expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({
-    reducedMotion: true,
-    letterKeys: false,
+if (isFull)
+  test('a rule that cannot be stored says so, and outlasts its form', async ({ page }) => {
+    await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
+    const rule = page.locator('[data-form="scoring"] textarea');
+    const written = await rule.inputValue();
+    await page.evaluate(FAULTS.full);
+    await rule.fill('42');
+    for (const name of ['Queue', 'Scoring']) await page.getByRole('button', { name }).click();
+    await expect(rule).toHaveValue('42');
+    await expect(page.getByRole('alert')).toHaveText(/storage is full or denied/);
+    expect(await warns(page)).toBe(true);
+    await rule.fill(written);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+    expect(await warns(page)).toBe(false);
   });
-  await other.close();
-});
+
+if (isFull)
+  test('two tabs keep both their progress, preferences and drafts', async ({ reloading: one }) => {
+    const other = await one.context().newPage();
+    // It hears nothing of the first, like a tab that the browser has frozen.
+    await other.addInitScript(() =>
+      addEventListener('storage', (event) => event.stopImmediatePropagation()),
+    );
+    await open(other, '#/');
+    await open(one, '#/s/first-election?step=2');
+    await one.keyboard.press('m');
+    await open(other, '#/s/minority-leader?step=3');
+    await other.keyboard.press('?');
+    await other.getByRole('switch').click();
+    await open(other, '#/build');
+    await expect(editor(other)).toBeVisible();
+    await open(one, '#/build');
+    const stored = (key: string) =>
+      other.evaluate((name) => localStorage.getItem(name), `orrery.${key}`);
+    for (const [page, text] of [
+      [one, '# one'],
+      [other, '# other'],
+    ] as const) {
+      await editor(page).press('ControlOrMeta+a');
+      await page.keyboard.insertText(text);
+      await expect.poll(() => stored('draft/my-cluster')).toBe(text);
+    }
+    expect(await stored('draft/my-cluster-2')).toBe('# one');
+    expect(JSON.parse((await stored('lessons')) ?? '')).toMatchObject([
+      { lesson: 'first-election', step: 1 },
+      { lesson: 'minority-leader', step: 2 },
+    ]);
+    expect(JSON.parse((await stored('preferences')) ?? '')).toMatchObject({
+      reducedMotion: true,
+      letterKeys: false,
+    });
+    await other.close();
+  });
 
 function hide(page: Page, hidden: boolean): Promise<void> {
   return page.evaluate(async (value) => {
@@ -180,6 +182,8 @@ async function leaveAndReturn(page: Page): Promise<number> {
   await page.waitForFunction(() =>
     performance.getEntriesByType('resource').some(({ name }) => name.includes('/leaving-')),
   );
+  // Idle time passes like any other, so that a frame is a known length of it.
+  await page.keyboard.press('g');
   await page.keyboard.press('c');
   await page.getByRole('button', { name: 'Write to etcd' }).click();
   await expect.poll(() => snapshot(page)).toMatchObject({ branch: 'B' });
@@ -206,31 +210,32 @@ test('Back to a page that the browser has not kept: the same instant and branch'
   expect(await snapshot(page)).toMatchObject({ at, branch: 'B', playback: 'paused' });
 });
 
-test('Back to a page in the back/forward cache: it is the old one, and its worker plays on', async ({
-  baseURL,
-  launchOptions,
-}) => {
-  const browser = await chromium.launch({
-    ...launchOptions,
-    // The headless shell has the cache only when it is asked for.
-    args: [...(launchOptions.args ?? []), '--enable-bfcache'],
-    ignoreDefaultArgs: ['--disable-back-forward-cache'],
+if (isFull)
+  test('Back to a page in the back/forward cache: it is the old one, and its worker plays on', async ({
+    baseURL,
+    launchOptions,
+  }) => {
+    const browser = await chromium.launch({
+      ...launchOptions,
+      // The headless shell has the cache only when it is asked for.
+      args: [...(launchOptions.args ?? []), '--enable-bfcache'],
+      ignoreDefaultArgs: ['--disable-back-forward-cache'],
+    });
+    try {
+      const context = await browser.newContext({ baseURL: baseURL ?? '' });
+      await saveData(context);
+      const page = await context.newPage();
+      const at = await leaveAndReturn(page);
+      expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
+      const back = await snapshot(page);
+      expect(back).toMatchObject({ branch: 'B', playback: 'paused' });
+      // One frame may have been on its way: a tenth of a second at most, at this rate.
+      expect(Math.abs(back.at - at)).toBeLessThanOrEqual(10_000);
+      await play(page);
+    } finally {
+      await browser.close();
+    }
   });
-  try {
-    const context = await browser.newContext({ baseURL: baseURL ?? '' });
-    await saveData(context);
-    const page = await context.newPage();
-    const at = await leaveAndReturn(page);
-    expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
-    const back = await snapshot(page);
-    expect(back).toMatchObject({ branch: 'B', playback: 'paused' });
-    // One frame may have been on its way: a tenth of a second at most, at this rate.
-    expect(Math.abs(back.at - at)).toBeLessThanOrEqual(10_000);
-    await play(page);
-  } finally {
-    await browser.close();
-  }
-});
 
 test('the licences of all that is bundled are reached from home and from help', async ({
   page,
