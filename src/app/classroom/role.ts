@@ -3,6 +3,9 @@ import type { Theme, View } from '../../store/view';
 /** Parameters of the window rather than of a moment. They stand before the `#`, where every link leaves them alone. */
 const OWN = /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin)=[^&]*))(?=&|$)/g;
 
+/** Begins the keys of what a tab keeps of its class. */
+export const KEPT = 'orrery.class.';
+
 /** What the address says that this window is in a class, or in a page. Who has written it behind the `#` means the same. */
 export function roleOf({ location, history }: Window): Partial<View> {
   // Course pages write `&amp;`, and chats hang a full stop on.
@@ -19,20 +22,17 @@ export function roleOf({ location, history }: Window): Partial<View> {
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (asked.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (asked.has('class')) return { classroom: 'class' };
-  const presenting = kept('presenting') as Theme | null;
+  const presenting = stored('presenting')?.match(/^(?:light|dark|projector)$/)?.[0] as Theme;
   return {
-    ...((kept('windows') ?? kept('led')) !== null && { classroom: 'joined' }),
-    ...(presenting !== null && { presenting, theme: 'projector' }),
+    ...((stored('windows') ?? stored('led')) !== null && { classroom: 'joined' }),
+    ...(presenting && { presenting, theme: 'projector' }),
   };
 }
 
-/** For this tab, across a reload; null forgets. Where nothing may be stored, a reload ends the class. */
-export function kept(name: string, value?: string | null): string | null {
+function stored(name: string): string | null {
   try {
-    if (value === null) sessionStorage.removeItem(`orrery.class.${name}`);
-    else if (value !== undefined) sessionStorage.setItem(`orrery.class.${name}`, value);
-    return sessionStorage.getItem(`orrery.class.${name}`);
+    return sessionStorage.getItem(KEPT + name);
   } catch {
-    return value ?? null;
+    return null;
   }
 }
