@@ -24,6 +24,8 @@ export default defineConfig({
   use: {
     baseURL: `http://127.0.0.1:${port}`,
     viewport: { width: 1440, height: 900 },
+    // It would answer in place of a test's routes, and fetch the whole build for each first visit.
+    serviceWorkers: 'block',
     // The server would compress every file anew for each first visit.
     extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
     launchOptions: {

@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { lostLinks } from './scripts/viteLostLinks.ts';
+import { offline } from './scripts/viteOffline.ts';
 import { scenarios } from './scripts/viteScenarios.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
@@ -153,7 +154,7 @@ const windowUnits = {
 export default defineConfig({
   base: './',
   css: { postcss: { plugins: [windowUnits] } },
-  plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage()],
+  plugins: [react(), scenarios(), lostLinks(), contentSecurityPolicy(), preloadPage(), offline()],
   worker: {
     format: 'es',
     // What a worker needs at once is one file: in pieces it would be larger.

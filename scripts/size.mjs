@@ -143,3 +143,20 @@ const starts = readdirSync(ASSETS).filter((name) => name.endsWith('.json'));
 const [longest] = starts.sort((one, other) => sizeOf([other]) - sizeOf([one]));
 say(`${longest}, the largest head start of a lesson (data)`, [longest]);
 for (const name of scripts.filter(isLibrary)) say(`${name}, a library fetched on demand`, [name]);
+
+/** Every file that the service worker stores, as it stores them. A host that compresses sends the same bytes. */
+const PRECACHE = 8_000_000;
+const { files } = JSON.parse(/^const BUILD=(.*);$/m.exec(readFileSync('dist/sw.js', 'utf8'))[1]);
+let [stored, unpacked] = [0, 0];
+for (const url of ['sw.js', ...files.map(({ url }) => (url === './' ? 'index.html' : url))]) {
+  const bytes = readFileSync(`dist/${url}`);
+  stored += (/\.(?:woff2|png)$/.test(url) ? bytes : gzipSync(bytes)).length;
+  unpacked += bytes.length;
+}
+const megabytes = (bytes) => `${(bytes / 1e6).toFixed(2).padStart(7)} MB`;
+const bound = `of ${PRECACHE / 1e6} MB${stored > PRECACHE ? ': OVER BUDGET' : ''}`;
+process.stdout.write(
+  `${megabytes(stored)}  offline, ${files.length} files: stored, and transferred with gzip, ${bound}\n` +
+    `${megabytes(unpacked)}  offline: transferred by a host that does not compress\n`,
+);
+if (stored > PRECACHE) process.exitCode = 1;

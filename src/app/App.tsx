@@ -46,6 +46,8 @@ const Open = part(() => import('./sharing/OpenDialog'), { Frame });
 const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });
 const MomentCode = part(() => import('./sharing/MomentCode'), { Frame });
+const Offline = part(() => import('./offline/OfflineDialog'), { Frame });
+const NewVersion = part(() => import('./offline/NewVersion'));
 const Presenting = part(() => import('./shell/Presenting'));
 
 export function App({ orrery }: { orrery: Orrery }) {
@@ -159,6 +161,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const hasRun = useOrreryState(({ run }) => run !== null);
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
     useOrreryState(({ view }) => view);
+  const { offlineOpen, hasNewVersion } = useOrreryState(({ view }) => view);
   return (
     <>
       {keysOpen && <Keys />}
@@ -167,6 +170,8 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {manifests !== null && hasRun && <Manifests wish={manifests} />}
       {shareOpen && hasRun && <Share />}
       {qrOpen && hasRun && <MomentCode />}
+      {offlineOpen && <Offline />}
+      {hasNewVersion && <NewVersion />}
       {presenting !== null && <Presenting />}
       {isBlack && <Black />}
     </>

@@ -10,7 +10,7 @@ import { preferenceChanges, readPreferences, writePreferences } from '../store/p
 import { nameOfSelection } from '../store/selection';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
-import { fetchTheRest } from '../ui/later';
+import { fetchTheRest, later } from '../ui/later';
 import { browserZoom, onResize, zoomOf } from '../ui/pageLayout';
 import { fetchPanelCode } from '../ui/panelCode';
 import { App } from './App';
@@ -29,6 +29,7 @@ import { createTestHooks } from './shell/testHooks';
 
 /** Milliseconds for whoever acts at once. */
 const BREATH = 1_500;
+const keeping = later(() => import('./offline/keeping'));
 const shelf = () => window.localStorage;
 const store = createOrreryStore({ ...firstView(), ...roleOf(window) }, readDone(shelf));
 const session = createSession({
@@ -97,8 +98,14 @@ void window.orrery.ready.then(async () => {
 /** A hall's network may drop out at any time: once the first picture stands, everything else is fetched. */
 async function prepareForSilence(): Promise<void> {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
-  if (connection?.saveData === true) return;
+  const savesData = connection?.saveData === true;
   await new Promise((resolve) => setTimeout(resolve, BREATH));
+  // The service worker first: what it has stored, the page then reads without the network.
+  await keeping().then(
+    ({ keepUnasked }) => keepUnasked(store, savesData),
+    () => undefined,
+  );
+  if (savesData) return;
   const isAll = await fetchTheRest(idle);
   if (!isAll) window.addEventListener('online', () => void prepareForSilence(), { once: true });
 }
@@ -147,6 +154,8 @@ function firstView(): Partial<View> {
     theme: theme ?? (prefersDark ? 'dark' : 'light'),
     reducedMotion: reducedMotion ?? prefersReducedMotion().matches,
     hint: !hintSeen,
+    // The classroom file says where it came from.
+    pageForAll: document.documentElement.dataset.site ?? '',
     ...rest,
   };
 }

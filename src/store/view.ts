@@ -28,6 +28,10 @@ export interface View {
   readonly paletteOpen: boolean;
   /** A kind of file = it opens where that can be taken along. */
   readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl';
+  /** The dialog with the classroom file is open. */
+  readonly offlineOpen: boolean;
+  /** One is stored in this browser, and the viewer has not put it off. */
+  readonly hasNewVersion: boolean;
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
   /** The dialog for manifests is open, and what for. */
@@ -85,6 +89,7 @@ export const nothingOpen = {
   keysOpen: false,
   paletteOpen: false,
   shareOpen: false,
+  offlineOpen: false,
   qrOpen: false,
   incoming: null,
   manifests: null,
@@ -121,6 +126,8 @@ export const defaultView: View = {
   keysOpen: false,
   paletteOpen: false,
   shareOpen: false,
+  offlineOpen: false,
+  hasNewVersion: false,
   incoming: null,
   manifests: null,
   handed: null,

@@ -18,7 +18,16 @@ export function ClassDialog({ room }: { readonly room: Room }) {
   if (line === null)
     return (
       <Modal className="class-dialog" label={words.class} onClose={onClose}>
-        {(close) => <Begin room={room} onClose={close} />}
+        {(close) =>
+          document.documentElement.dataset.site === undefined ? (
+            <Begin room={room} onClose={close} />
+          ) : (
+            <>
+              <h2>{words.class}</h2>
+              <p>{words.notFromFile}</p>
+            </>
+          )
+        }
       </Modal>
     );
   return (

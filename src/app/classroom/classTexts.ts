@@ -36,6 +36,8 @@ const en = {
   class: 'Class on phones',
   about:
     'Phones follow what you show and answer your questions. Answers are counted without names, and nothing is stored.',
+  notFromFile:
+    'Phones cannot follow the classroom file: it makes no connection at all. Present from the site for that. The speaker view works here.',
   broker: 'Address of an MQTT broker with WebSocket',
   ownBroker: 'This is the broker of the server that this page comes from.',
   anyBroker: 'Mosquitto, NATS or EMQX will do. Or let your own computer be the broker:',
@@ -107,6 +109,8 @@ const ko: typeof en = {
 
   class: '휴대폰으로 함께 보기',
   about: '휴대폰이 내 화면을 따라오고 질문에 답해요. 답은 이름 없이 세기만 하고 저장하지 않아요.',
+  notFromFile:
+    '수업용 파일은 어디에도 연결하지 않아서 휴대폰이 따라올 수 없어요. 그러려면 사이트에서 발표하세요. 발표자 화면은 여기서도 돼요.',
   broker: 'WebSocket을 지원하는 MQTT 브로커 주소',
   ownBroker: '이 페이지를 보내 준 서버의 브로커예요.',
   anyBroker: 'Mosquitto, NATS, EMQX 모두 돼요. 내 컴퓨터를 브로커로 쓰려면:',

@@ -47,6 +47,15 @@ export default function ShareDialog() {
           {link === null && <p aria-busy="true">{words.linkComing}</p>}
           {link === 'failed' && <p role="alert">{words.linkFailed}</p>}
           {link !== null && link !== 'failed' && <Forms link={link} />}
+          <p className="share-foot">
+            <button
+              type="button"
+              className="quiet"
+              onClick={() => changeView(store, { shareOpen: false, offlineOpen: true })}
+            >
+              {words.classroom}
+            </button>
+          </p>
         </>
       )}
     </Modal>

@@ -6,6 +6,7 @@ export type What = 'moment' | 'run' | 'file' | 'along';
 interface ShareTexts {
   readonly button: string;
   readonly title: string;
+  readonly classroom: string;
   readonly what: string;
   readonly whats: Readonly<Record<What, string>>;
   readonly about: Readonly<Record<What, string>>;
@@ -66,6 +67,7 @@ interface ShareTexts {
 const en: ShareTexts = {
   button: 'Share',
   title: 'Share',
+  classroom: 'Download for classroom…',
   what: 'What is shared',
   whats: { moment: 'This moment', run: 'Whole run', file: 'Scenario file', along: 'Picture, data' },
   about: {
@@ -136,6 +138,7 @@ const en: ShareTexts = {
 const ko: ShareTexts = {
   button: '공유',
   title: '공유',
+  classroom: '수업용 파일 내려받기…',
   what: '공유할 것',
   whats: { moment: '이 순간', run: '전체 실행', file: '시나리오 파일', along: '그림·데이터' },
   about: {

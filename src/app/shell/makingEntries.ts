@@ -8,6 +8,7 @@ export function makingEntries({ place, run }: State): Entry[] {
   return [
     ...(place.page === 'build' ? [] : [build]),
     writeLesson,
+    classroomFile,
     ...(run === null ? [] : [forkThis, ...files]),
   ];
 }
@@ -26,6 +27,14 @@ const writeLesson: Entry = {
   title: NEW_LESSON.title,
   words: 'new own lecture template guide editor 새 레슨 수업 강의 템플릿 안내 편집기',
   run: ({ follow }) => follow(NEW_LESSON.link),
+};
+
+const classroomFile: Entry = {
+  id: 'classroom-file',
+  group: 'commands',
+  title: { en: 'Download for classroom…', ko: '수업용 파일 내려받기…' },
+  words: 'offline install html usb no network 오프라인 설치 교실 다운로드',
+  run: ({ store }) => changeView(store, { offlineOpen: true }),
 };
 
 const forkThis: Entry = {

@@ -64,7 +64,7 @@ export async function withStand<T>(
     try {
       const { address } = server;
       const open = async (url: string) => {
-        const page = await browser.newPage({ viewport: VIEWPORT });
+        const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
         await page.goto(url);
         return page;
       };

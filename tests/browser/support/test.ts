@@ -101,7 +101,11 @@ class WarmPage {
   }
 
   private async open(baseURL: string, purpose: Purpose): Promise<Page> {
-    const context = await this.browser.newContext({ baseURL, hasTouch: purpose === 'fingers' });
+    const context = await this.browser.newContext({
+      baseURL,
+      hasTouch: purpose === 'fingers',
+      serviceWorkers: 'block',
+    });
     if (purpose === 'reloading') await saveData(context);
     const page = await context.newPage();
     this.pages.set(purpose, page);
@@ -113,6 +117,7 @@ class WarmPage {
 async function keepQuiet(page: Page, origin: string, run: () => Promise<void>): Promise<void> {
   const heard: string[] = [];
   page.on('console', (message) => {
+    if (message.text() === 'Service Worker registration blocked by Playwright') return;
     if (message.type() === 'error' || message.type() === 'warning') heard.push(message.text());
   });
   page.on('pageerror', (error) => heard.push(error.message));
