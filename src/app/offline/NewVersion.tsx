@@ -1,24 +1,22 @@
 import './offline.css';
 import { useContext } from 'react';
-import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
 import { Reload } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { takeNewVersion } from './keeping';
 import { offlineTexts } from './offlineTexts';
 
-/** One line, which takes no focus and waits until nothing plays and nobody else is looking. */
+/** One line, which takes no focus and waits until nobody else is looking. */
 export default function NewVersion() {
   const { store } = useOrrery();
   const reload = useContext(Reload);
   const words = offlineTexts[useOrreryState(({ view }) => view.lang)];
   const isInTheWay = useOrreryState(
-    ({ view, playback }) =>
+    ({ view }) =>
       window.top !== window ||
       view.presenting !== null ||
       view.classroom !== null ||
-      view.theme === 'projector' ||
-      isPlaying(playback),
+      view.theme === 'projector',
   );
   if (isInTheWay) return null;
   return (
