@@ -47,7 +47,6 @@ const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });
 const MomentCode = part(() => import('./sharing/MomentCode'), { Frame });
 const Offline = part(() => import('./offline/OfflineDialog'), { Frame });
-const NewVersion = part(() => import('./offline/NewVersion'));
 const Presenting = part(() => import('./shell/Presenting'));
 
 export function App({ orrery }: { orrery: Orrery }) {
@@ -161,7 +160,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const hasRun = useOrreryState(({ run }) => run !== null);
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
     useOrreryState(({ view }) => view);
-  const { offlineOpen, hasNewVersion } = useOrreryState(({ view }) => view);
+  const offlineOpen = useOrreryState(({ view }) => view.offlineOpen);
   return (
     <>
       {keysOpen && <Keys />}
@@ -171,7 +170,6 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {shareOpen && hasRun && <Share />}
       {qrOpen && hasRun && <MomentCode />}
       {offlineOpen && <Offline />}
-      {hasNewVersion && <NewVersion />}
       {presenting !== null && <Presenting />}
       {isBlack && <Black />}
     </>

@@ -5,9 +5,24 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import sirv from 'sirv';
 import { askingLink } from './support/links';
-import { expect, expectAccessible, fingerprint, open, ready, snapshot, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  fingerprint,
+  open,
+  ready,
+  saveData,
+  snapshot,
+  test,
+} from './support/test';
 
+/** Every day: that it reloads without a network, and that the file runs. Both fetch the whole build, which is dear. */
 const FULL = process.env.ORRERY_FULL === '1';
+test.describe.configure({ timeout: 180_000 });
+
+async function inFullRun(title: string, step: () => Promise<void>): Promise<void> {
+  if (FULL) await test.step(title, step);
+}
 
 /** `dist` below a path, from a server that lets no browser cache, counts what is asked, and can be given a new version. */
 async function host() {
@@ -82,6 +97,9 @@ test('installed below any path it reloads without a network, and outlives a depl
     await ready(page);
     expect(await fingerprint(page)).toBe(served);
     expect(await statusOf(page, 'class.json')).toBe(0);
+  });
+
+  await inFullRun('a page for previews leads to its lesson', async () => {
     await page.goto(`${url}s/split-vote/?step=2`);
     await ready(page);
     await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
@@ -90,13 +108,10 @@ test('installed below any path it reloads without a network, and outlives a depl
     expect(await statusOf(page, 'class.json')).toBe(200);
   });
 
-  const old = await context.newPage();
-  await old.goto(`${url}#/`);
-  await page.bringToFront();
   const version = String(await versionOf(page));
   const notice = page.getByText('A new version is ready.');
 
-  await test.step('a new version waits for the end of a presentation', async () => {
+  await inFullRun('a new version waits for the end of a presentation', async () => {
     await choose(page, 'Present');
     const anew = (file: string) => readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
     site.changed = new Map([
@@ -116,7 +131,10 @@ test('installed below any path it reloads without a network, and outlives a depl
     await expect(notice).toBeVisible();
   });
 
-  await test.step('it comes at the same instant, and the other tab keeps its files', async () => {
+  await inFullRun('it comes at the same instant, and the other tab keeps its files', async () => {
+    const old = await context.newPage();
+    await old.goto(`${url}#/`);
+    await page.bringToFront();
     const before = await fingerprint(page);
     await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
     await ready(page);
@@ -162,11 +180,11 @@ test('the classroom file runs from disk, without a request, as the site does', a
   browser,
   baseURL,
 }, info) => {
-  await open(page, '#/s/node-selector');
+  await open(page, '#/s/node-selector?step=6');
   const served = await playToEnd(page);
   await openDialog(page);
 
-  await test.step('it can be cancelled, and says when it fails', async () => {
+  await inFullRun('it can be cancelled, and says when it fails', async () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.route('**/assets/**', () => undefined);
     await button('Download').click();
@@ -183,6 +201,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
   const address = await download(page, info.outputPath('for class.html'));
 
   const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' });
+  if (!FULL) await saveData(context);
   const heard: string[] = [];
   context.on('request', (request) => {
     const url = request.url();
@@ -204,7 +223,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
     )
     .toBeGreaterThan(0);
 
-  await test.step('links lead to the site; phones are told why not', async () => {
+  await inFullRun('links lead to the site; phones are told why not', async () => {
     await choose(file, 'Share');
     await expect(file.locator('.share-url textarea')).toHaveValue(
       new RegExp(`^${baseURL}/#/s/node-selector`),
@@ -215,16 +234,15 @@ test('the classroom file runs from disk, without a request, as the site does', a
     await file.keyboard.press('Escape');
   });
 
-  if (FULL)
-    await test.step('the speaker view', async () => {
-      const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
-      await expect(speaker.frameLocator('iframe').locator('.end')).toBeVisible();
-      await speaker.keyboard.press('PageUp');
-      await expect(file.locator('.end')).toHaveCount(0);
-      await speaker.close();
-    });
+  await inFullRun('the speaker view', async () => {
+    const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
+    await expect(speaker.frameLocator('iframe').locator('.end')).toBeVisible();
+    await speaker.keyboard.press('PageUp');
+    await expect(file.locator('.end')).toHaveCount(0);
+    await speaker.close();
+  });
 
-  await test.step('Explore and its console', async () => {
+  await inFullRun('Explore and its console', async () => {
     await file.keyboard.press('e');
     await ready(file);
     await file.keyboard.press('`');
@@ -247,21 +265,20 @@ test('the classroom file runs from disk, without a request, as the site does', a
     expect(refused).toEqual(['connect-src', 'script-src-elem']);
   });
 
-  await test.step('a file that was cut off says so', async () => {
+  await inFullRun('a file that was cut off says so', async () => {
     const cut = info.outputPath('cut.html');
     writeFileSync(cut, readFileSync(new URL(address)).subarray(0, 100_000));
     await file.goto(pathToFileURL(cut).href);
     await expect(file.getByRole('alert')).toContainText('this file is incomplete');
   });
 
-  if (FULL)
-    await test.step('an own document travels in it', async () => {
-      await open(page, await askingLink());
-      await openDialog(page);
-      await file.goto(await download(page, info.outputPath('own.html')));
-      await ready(file);
-      expect(file.url()).toContain('#/x/');
-      expect(await fingerprint(file)).toBe(await fingerprint(page));
-    });
+  await inFullRun('an own document travels in it', async () => {
+    await open(page, await askingLink());
+    await openDialog(page);
+    await file.goto(await download(page, info.outputPath('own.html')));
+    await ready(file);
+    expect(file.url()).toContain('#/x/');
+    expect(await fingerprint(file)).toBe(await fingerprint(page));
+  });
   await context.close();
 });

@@ -159,14 +159,6 @@ function Jumps({
       <button type="button" className="btn" aria-pressed={isNote} onClick={onNote}>
         {say('jump.note')}
       </button>
-      <button
-        type="button"
-        className="btn"
-        aria-haspopup="dialog"
-        onClick={() => changeView(store, { offlineOpen: true })}
-      >
-        {say('jump.classroom')}
-      </button>
     </footer>
   );
 }

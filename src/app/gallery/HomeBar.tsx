@@ -92,6 +92,9 @@ function More() {
         >
           {say('more.open')}
         </button>
+        <button type="button" aria-haspopup="dialog" onClick={() => leave({ offlineOpen: true })}>
+          {say('more.classroom')}
+        </button>
       </div>
     </Menu>
   );

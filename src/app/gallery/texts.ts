@@ -33,7 +33,6 @@ const en = {
   'jump.examples': 'Examples',
   'jump.examplesAre': 'Runs to explore, without a lesson',
   'jump.file': 'I have a file',
-  'jump.classroom': 'Download for classroom',
   'jump.note': 'The study note',
   'note.title': 'The study note, line by line.',
   'note.question': 'Which line do you want to see at work?',
@@ -45,6 +44,7 @@ const en = {
   'more.projector': 'Projector',
   'more.keys': 'Keyboard shortcuts',
   'more.open': 'Open a file…',
+  'more.classroom': 'Download for classroom…',
 } as const;
 
 const ko: Readonly<Record<keyof typeof en, string>> = {
@@ -77,7 +77,6 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'jump.examples': '예제',
   'jump.examplesAre': '레슨 없이 둘러보는 실행',
   'jump.file': '파일이 있어요',
-  'jump.classroom': '수업용 파일 내려받기',
   'jump.note': '공부 노트',
   'note.title': '공부 노트를 한 줄씩 볼 수 있어요.',
   'note.question': '어느 줄을 직접 보고 싶나요?',
@@ -89,6 +88,7 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'more.projector': '프로젝터',
   'more.keys': '단축키',
   'more.open': '파일 열기…',
+  'more.classroom': '수업용 파일 내려받기…',
 };
 
 const says = { en: sayer(en), ko: sayer(ko) };

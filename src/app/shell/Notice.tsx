@@ -3,9 +3,11 @@ import { useOrreryState } from '../../ui/orrery';
 
 // Fetched only when something was wrong.
 const Notices = part(() => import('./Notices'));
+const NewVersion = part(() => import('../offline/NewVersion'));
 
-/** What was wrong with the link that led here; almost always nothing. */
+/** What was wrong with the link that led here, or that there is a new version; almost always nothing. */
 export function Notice() {
   const notice = useOrreryState(({ place }) => (place.page === 'opening' ? null : place.notice));
-  return notice === null ? null : <Notices notice={notice} />;
+  const hasNewVersion = useOrreryState(({ view }) => view.hasNewVersion);
+  return notice === null ? hasNewVersion && <NewVersion /> : <Notices notice={notice} />;
 }
