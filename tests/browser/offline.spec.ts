@@ -152,8 +152,7 @@ test('installed below any path it reloads without a network, and outlives a depl
 });
 
 /** Next, and "show me" at a question, until the lesson has ended. */
-async function playToEnd(page: Page): Promise<string> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+async function playToEnd(page: Page): Promise<void> {
   const where = () =>
     page.evaluate(async () => {
       await window.orrery?.settled();
@@ -165,7 +164,14 @@ async function playToEnd(page: Page): Promise<string> {
     await page.keyboard.press('PageDown');
     await expect.poll(where, { intervals: [20] }).not.toBe(step);
   }
-  return fingerprint(page);
+}
+
+/** Of the whole run, and of the last stop: where within its scene a step was left depends on the clock. */
+function proofOf(page: Page): Promise<unknown> {
+  return page.evaluate(async () => {
+    await window.orrery?.seek({ lessonStep: 5 });
+    return [await window.orrery?.fingerprint(), await window.orrery?.traceHash()];
+  });
 }
 
 async function download(page: Page, path: string): Promise<string> {
@@ -181,7 +187,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
   baseURL,
 }, info) => {
   await open(page, '#/s/node-selector?step=6');
-  const served = await playToEnd(page);
+  const served = await proofOf(page);
   await openDialog(page);
 
   await inFullRun('it can be cancelled, and says when it fails', async () => {
@@ -213,8 +219,8 @@ test('the classroom file runs from disk, without a request, as the site does', a
   await file.goto(address);
   await ready(file);
   expect(await snapshot(file)).toMatchObject({ page: 'lesson', scenario: 'node-selector' });
-  expect(await playToEnd(file)).toBe(served);
-  await file.evaluate(() => document.fonts.ready);
+  await playToEnd(file);
+  expect(await proofOf(file)).toEqual(served);
   await expect
     .poll(() =>
       file.evaluate(() =>
