@@ -241,10 +241,13 @@ test('the classroom file runs from disk, without a request, as the site does', a
   });
 
   await inFullRun('the speaker view', async () => {
+    await file.goto(`${address}#/s/node-selector?step=2`);
+    await expect(file.locator('.control .place')).toHaveText(/^2 of/);
     const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
-    await expect(speaker.frameLocator('iframe').locator('.end')).toBeVisible();
+    const mirror = speaker.frameLocator('iframe').locator('.say p');
+    await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 45_000 });
     await speaker.keyboard.press('PageUp');
-    await expect(file.locator('.end')).toHaveCount(0);
+    await expect(file.locator('.control .place')).toHaveText(/^1 of/);
     await speaker.close();
   });
 
@@ -261,7 +264,9 @@ test('the classroom file runs from disk, without a request, as the site does', a
   await test.step('its policy lets nothing out and no script in, even with its nonce', async () => {
     const refused = await file.evaluate(async () => {
       const seen: string[] = [];
-      addEventListener('securitypolicyviolation', (event) => seen.push(event.effectiveDirective));
+      document.addEventListener('securitypolicyviolation', (event) =>
+        seen.push(event.effectiveDirective),
+      );
       const { nonce } = document.querySelector('script') ?? {};
       document.head.append(Object.assign(document.createElement('script'), { nonce, text: '1' }));
       await fetch('https://example.org/').catch(() => undefined);
