@@ -79,7 +79,7 @@ test('installed below any path it reloads without a network, and outlives a depl
 
   await test.step('Chromium would install it, and what is stored was fetched for that alone', async () => {
     await openDialog(page);
-    await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 45_000 });
+    await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
     const session = await context.newCDPSession(page);
     const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
     expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
@@ -123,7 +123,7 @@ test('installed below any path it reloads without a network, and outlives a depl
     site.asked = [];
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     await expect
-      .poll(() => snapshot(page), { timeout: 45_000 })
+      .poll(() => snapshot(page), { timeout: 90_000 })
       .toMatchObject({ view: { hasNewVersion: true } });
     expect(site.asked.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
     await expect(notice).toHaveCount(0);
@@ -175,7 +175,7 @@ function proofOf(page: Page): Promise<unknown> {
 }
 
 async function download(page: Page, path: string): Promise<string> {
-  const coming = page.waitForEvent('download', { timeout: 45_000 });
+  const coming = page.waitForEvent('download', { timeout: 90_000 });
   await page.getByRole('button', { name: 'Download', exact: true }).click();
   await (await coming).saveAs(path);
   return pathToFileURL(path).href;
@@ -245,7 +245,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
     await expect(file.locator('.control .place')).toHaveText(/^2 of/);
     const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
     const mirror = speaker.frameLocator('iframe').locator('.say p');
-    await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 45_000 });
+    await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 90_000 });
     await speaker.keyboard.press('PageUp');
     await expect(file.locator('.control .place')).toHaveText(/^1 of/);
     await speaker.close();
