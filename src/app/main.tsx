@@ -45,7 +45,10 @@ const library = createLibrary(shipped);
 const address = createAddress({ bar: window, store, session, library });
 
 writePageAttributes(document.documentElement, store);
+/** A frame in somebody's page leaves nothing behind, and takes nothing in. */
+const isEmbed = store.getState().view.role === 'embed';
 store.subscribe((after, before) => {
+  if (isEmbed) return;
   // What a link asked for is for this visit; what the viewer chose is remembered.
   const changes = after.place === before.place ? preferenceChanges(before.view, after.view) : null;
   if (changes !== null) writePreferences(shelf, changes);
@@ -66,7 +69,7 @@ const root = createRoot(element);
 showPage(0);
 followCursor(store, session);
 rememberLesson(store);
-hearArrivals(window, (incoming) => changeView(store, { incoming }));
+if (!isEmbed) hearArrivals(window, (incoming) => changeView(store, { incoming }));
 comeBack(store);
 let stopFollowing = address.start();
 let visitors = 0;
@@ -99,6 +102,7 @@ void window.orrery.ready.then(async () => {
 async function prepareForSilence(): Promise<void> {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
   const savesData = connection?.saveData === true;
+  if (isEmbed) return;
   await new Promise((resolve) => setTimeout(resolve, BREATH));
   // The service worker first: what it has stored, the page then reads without the network.
   await keeping().then(

@@ -232,7 +232,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
   await inFullRun('links lead to the site; phones are told why not', async () => {
     await choose(file, 'Share');
     await expect(file.locator('.share-url textarea')).toHaveValue(
-      new RegExp(`^${baseURL}/#/s/node-selector`),
+      new RegExp(`^${baseURL}/s/node-selector/`),
     );
     await file.keyboard.press('Escape');
     await file.keyboard.press('Shift+S');
