@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { licences } from './scripts/viteLicences.ts';
 import { lostLinks } from './scripts/viteLostLinks.ts';
+import { offline } from './scripts/viteOffline.ts';
 import { scenarios } from './scripts/viteScenarios.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
@@ -163,6 +164,7 @@ export default defineConfig({
     shipped.page,
     contentSecurityPolicy(),
     preloadPage(),
+    offline(),
   ],
   worker: {
     format: 'es',

@@ -15,8 +15,10 @@ const ALLOWED = [
   'EPL-2.0',
 ];
 
-/** Comes as one file that has its own dependencies inside, where no bundler sees them. */
-const PREBUNDLED = ['mqtt'];
+/** Of the service worker, which is built when the list is written already. */
+const WORKBOX = 'workbox-precaching';
+/** Their dependencies are shipped where this build does not see them: mqtt comes as one file. */
+const PREBUNDLED = ['mqtt', WORKBOX];
 
 const MARK = /(["'`])@@licences@@\1/;
 
@@ -25,7 +27,7 @@ const MARK = /(["'`])@@licences@@\1/;
  * workers, which are built apart and before the page is written: they get the plugin `worker`.
  */
 export function licences(): { readonly page: Plugin; readonly worker: Plugin } {
-  const modules = new Set<string>();
+  const modules = new Set([resolve('node_modules', WORKBOX, 'index.js')]);
   const filled = (code: string) =>
     code.replace(MARK, () => JSON.stringify(JSON.stringify(worksOf(modules))));
   return {

@@ -70,7 +70,6 @@ function More() {
   };
   return (
     <>
-      {' '}
       <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
         <fieldset className="menu-list">
           <legend className="label">{say('more.theme')}</legend>
@@ -95,6 +94,9 @@ function More() {
             onClick={() => leave({ incoming: { name: '', text: '' } })}
           >
             {say('more.open')}
+          </button>
+          <button type="button" aria-haspopup="dialog" onClick={() => leave({ offlineOpen: true })}>
+            {say('more.classroom')}
           </button>
           <button
             type="button"
