@@ -27,7 +27,7 @@ export interface View {
   readonly keysOpen: boolean;
   readonly paletteOpen: boolean;
   /** A kind of file = it opens where that can be taken along. */
-  readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl';
+  readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl' | 'print' | 'film';
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
   readonly incoming: Incoming | null;
   /** The dialog for manifests is open, and what for. */

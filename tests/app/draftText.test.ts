@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { rewritten, SPELLINGS, valueAt, writtenIn } from '../../src/app/building/draftText';
-import { csvOf } from '../../src/app/sharing/sheetRows';
+import { csvOf } from '../../src/app/exporting/sheetRows';
 import { formatLink, parseLink } from '../../src/link/link';
 
 const MANIFEST = '---\n# theirs\nkind:   Secret\nmode: 0755\n';

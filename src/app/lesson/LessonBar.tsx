@@ -123,6 +123,13 @@ function More() {
         >
           {words.share}
         </button>
+        <button
+          type="button"
+          className="quiet"
+          onClick={() => changeView(store, { shareOpen: 'print' })}
+        >
+          {words.handout}
+        </button>
         {view.role === 'own' &&
           (['speaker', 'class'] as const).map((classroom) => (
             <button

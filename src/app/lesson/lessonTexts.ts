@@ -44,6 +44,7 @@ interface LessonTexts {
   readonly tryIt: string;
   readonly exploreHere: string;
   readonly share: string;
+  readonly handout: string;
   readonly speaker: string;
   readonly class: string;
   readonly qr: string;
@@ -95,6 +96,7 @@ const en: LessonTexts = {
   tryIt: 'Try it yourself',
   exploreHere: 'Explore from here',
   share: 'Share',
+  handout: 'Handout, video',
   speaker: 'Speaker view',
   class: 'Class on phones',
   qr: 'QR code',
@@ -146,6 +148,7 @@ const ko: LessonTexts = {
   tryIt: '직접 해 보기',
   exploreHere: '여기서 탐색하기',
   share: '공유',
+  handout: '유인물·영상',
   speaker: '발표자 화면',
   class: '휴대폰으로 함께 보기',
   qr: 'QR 코드',

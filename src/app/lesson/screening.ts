@@ -168,7 +168,7 @@ export function createScreening({ store, query, clock }: Parts): Screening {
 }
 
 /** After a question one looks already; a new sentence is read first. */
-function leadOf(lesson: readonly LessonStep[], step: number): number {
+export function leadOf(lesson: readonly LessonStep[], step: number): number {
   return lesson[step - 1]?.ask == null ? LEAD.sentence : LEAD.answer;
 }
 

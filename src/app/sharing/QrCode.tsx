@@ -65,7 +65,7 @@ const QUIET = 4;
 
 /** One path: a code is a picture, not a thousand squares. */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
-  const { size, path } = useMemo(() => draw(text), [text]);
+  const { size, path } = useMemo(() => codeOf(text), [text]);
   return (
     <svg
       className="qr"
@@ -80,7 +80,8 @@ export function QrCode({ text, label }: { readonly text: string; readonly label:
   );
 }
 
-function draw(text: string): { readonly size: number; readonly path: string } {
+/** Its side in modules, and the dark ones. */
+export function codeOf(text: string): { readonly size: number; readonly path: string } {
   const { data, size } = encode(text, { ecc: 'M', border: QUIET });
   const path = data.flatMap((row, y) =>
     row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])),

@@ -23,7 +23,7 @@ import { texts, type What } from './texts';
 
 const whats: readonly What[] = ['moment', 'run', 'file', 'along'];
 
-const TakeAlong = part(() => import('./TakeAlong'));
+const TakeAlong = part(() => import('../exporting/TakeAlong'));
 
 /** Passing on what is on the stage: as a link of this moment, of the whole run, or as a file. */
 export default function ShareDialog() {

@@ -42,25 +42,6 @@ interface ShareTexts {
   readonly comment: (count: number) => string;
   readonly close: string;
   readonly fork: string;
-  readonly along: Readonly<
-    Record<
-      | 'picture'
-      | 'beside'
-      | 'numbers'
-      | 'pods'
-      | 'nodes'
-      | 'events'
-      | 'timeline'
-      | 'trace'
-      | 'twins'
-      | 'changed',
-      string
-    >
-  > & {
-    readonly table: (number: number) => string;
-    readonly making: (name: string) => string;
-    readonly progress: (done: string, all: string) => string;
-  };
 }
 
 const en: ShareTexts = {
@@ -72,11 +53,15 @@ const en: ShareTexts = {
     moment: 'Opens paused at this moment and proves that the replay is the same.',
     run: 'Opens the same run at its first picture.',
     file: 'A document of its own that gives the same run without the page.',
-    along: 'Pictures and tables as they stand now, and every event of the whole run.',
+    along: 'Pictures and tables as they stand now, a video, and every event of the whole run.',
   },
   inLesson: {
     whats: { moment: 'This step', run: 'Whole lesson' },
-    about: { moment: 'Opens the lesson at this step.', run: 'Opens the lesson at its beginning.' },
+    about: {
+      moment: 'Opens the lesson at this step.',
+      run: 'Opens the lesson at its beginning.',
+      along: 'The lesson on paper or as a video, and this step as a picture or a table.',
+    },
   },
   local: 'This address opens on this computer only. For a class: npm start -- --host',
   link: 'Link',
@@ -116,21 +101,6 @@ const en: ShareTexts = {
       : ` Saved from Orrery with ${count === 1 ? '1 action' : `${count} actions`} of the viewer at the end of the timeline.\n What was expected of the untouched run is left out.`,
   close: 'Close',
   fork: 'Fork this in the builder',
-  along: {
-    picture: 'The picture',
-    beside: 'branch beside',
-    numbers: 'The numbers behind it',
-    pods: 'Pods: where, and how they are',
-    nodes: 'Nodes',
-    events: 'What happened: Kubernetes events',
-    timeline: 'Every mark of the timeline',
-    trace: 'Trace: every message and timer, some megabytes',
-    twins: 'show panels as tables, to take those',
-    changed: 'The run has changed meanwhile.',
-    table: (number) => `Table ${number}`,
-    making: (name) => `Making ${name}…`,
-    progress: (done, all) => `${done} of ${all} events…`,
-  },
 };
 
 const ko: ShareTexts = {
@@ -142,11 +112,15 @@ const ko: ShareTexts = {
     moment: '이 순간에 멈춘 채로 열리고, 같은 실행인지 스스로 확인해요.',
     run: '같은 실행이 첫 장면에서 열려요.',
     file: '이 페이지 없이도 같은 실행을 만드는 문서예요.',
-    along: '지금 보이는 그림과 표, 그리고 실행 전체의 이벤트를 파일로 받아요.',
+    along: '지금 보이는 그림과 표, 영상, 그리고 실행 전체의 이벤트를 파일로 받아요.',
   },
   inLesson: {
     whats: { moment: '이 단계', run: '레슨 전체' },
-    about: { moment: '레슨이 이 단계에서 열려요.', run: '레슨이 처음부터 열려요.' },
+    about: {
+      moment: '레슨이 이 단계에서 열려요.',
+      run: '레슨이 처음부터 열려요.',
+      along: '레슨은 유인물이나 영상으로, 이 단계는 그림이나 표로 받아요.',
+    },
   },
   local: '이 주소는 이 컴퓨터에서만 열려요. 수업에서는 npm start -- --host',
   link: '링크',
@@ -187,21 +161,6 @@ const ko: ShareTexts = {
       : ` Orrery에서 저장했어요. 본 사람이 한 일 ${count}건이 타임라인 끝에 있어요.\n 손대지 않은 실행에 대한 기대(expect)는 뺐어요.`,
   close: '닫기',
   fork: '빌더로 가져가 고치기',
-  along: {
-    picture: '그림',
-    beside: '옆 갈래',
-    numbers: '그림 뒤의 숫자',
-    pods: '파드: 노드와 상태',
-    nodes: '노드',
-    events: '일어난 일: 쿠버네티스 이벤트',
-    timeline: '타임라인의 모든 표시',
-    trace: '트레이스: 모든 메시지와 타이머, 수 MB',
-    twins: '패널을 표로 바꿔서 받기',
-    changed: '그사이 실행이 바뀌었어요.',
-    table: (number) => `표 ${number}`,
-    making: (name) => `${name} 파일을 만들고 있어요…`,
-    progress: (done, all) => `이벤트 ${all}개 중 ${done}개…`,
-  },
 };
 
 export const texts: Readonly<Record<Lang, ShareTexts>> = { en, ko };

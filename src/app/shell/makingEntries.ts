@@ -8,7 +8,9 @@ export function makingEntries({ place, run }: State): Entry[] {
   return [
     ...(place.page === 'build' ? [] : [build]),
     writeLesson,
-    ...(run === null ? [] : [forkThis, ...files]),
+    ...(run === null
+      ? []
+      : [forkThis, ...files.filter(({ id }) => id !== 'save/print' || place.page === 'lesson')]),
   ];
 }
 
@@ -41,7 +43,9 @@ const forkThis: Entry = {
 const files = (
   [
     ['svg', { en: 'Save a picture: SVG, PNG…', ko: '그림 저장: SVG, PNG…' }],
-    ['csv', { en: 'Save a table: CSV…', ko: '표 저장: CSV…' }],
+    ['csv', { en: 'Save a table: CSV, JSON…', ko: '표 저장: CSV, JSON…' }],
+    ['print', { en: 'Print the lesson as a handout, PDF…', ko: '레슨을 유인물로 인쇄, PDF…' }],
+    ['film', { en: 'Save a video: WebM, GIF…', ko: '영상 저장: WebM, GIF…' }],
     ['jsonl', { en: 'Save the trace: JSONL…', ko: '트레이스 저장: JSONL…' }],
   ] as const
 ).map(

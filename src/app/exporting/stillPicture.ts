@@ -1,3 +1,4 @@
+import { later } from '../../ui/later';
 import { type Box, colour, escaped, frame, tag } from './stillBoxes';
 
 /**
@@ -13,6 +14,7 @@ export interface Still {
 
 /** What is collected on the way. */
 interface Sheet {
+  readonly part: Element;
   readonly origin: DOMRect;
   /** Patterns, markers and clips. The page's names for them differ from visit to visit, so they are counted. */
   readonly defs: string[];
@@ -72,17 +74,33 @@ const MARGIN = 16;
 /** The line above a picture that says what it is of. */
 const HEADING = 40;
 
-/** With a `heading`, that stands above it. */
-export async function stillOf(part: Element, title: string, heading = ''): Promise<Still> {
+const fonts = later(() => import('../../ui/styles/fonts'));
+
+/** Whoever is quick would else get a picture that was measured in another typeface. */
+async function measured(part: Element) {
+  await fonts();
+  // Slices are asked for when their letters are laid out.
+  part.getBoundingClientRect();
   await document.fonts.ready;
-  const { origin, sheet, body, bottom } = atOwnSize(() => {
+  return atOwnSize(() => {
     const origin = part.getBoundingClientRect();
-    const sheet: Sheet = { origin, defs: [], names: new Map(), letters: new Map() };
+    const sheet: Sheet = { part, origin, defs: [], names: new Map(), letters: new Map() };
     const body = [...part.children].map((child) => painted(child, sheet)).join('');
     return { origin, sheet, body, bottom: lowest(part) };
   });
-  // A drawing's ground reaches to its edges; words need paper around them.
-  const margin = part.matches('.picture') ? 0 : MARGIN;
+}
+
+/** What stands inside an SVG, for a document of many that has their `typefaces` once. Its ids are `d0`, `d1`, … */
+export async function marksOf(part: Element) {
+  const { body, sheet } = await measured(part);
+  return { marks: body + tag('defs', {}, sheet.defs.join('')), letters: sheet.letters };
+}
+
+/** With a `heading`, that stands above it. */
+export async function stillOf(part: Element, title: string, heading = ''): Promise<Still> {
+  const { origin, sheet, body, bottom } = await measured(part);
+  // A slide has its own margins.
+  const margin = part.matches('.slide') ? 0 : MARGIN;
   const isScrolled = getComputedStyle(part).overflowY !== 'visible';
   const width = Math.ceil(origin.width) + 2 * margin;
   const above = heading === '' ? 0 : HEADING;
@@ -120,19 +138,26 @@ function atOwnSize<T>(measure: () => T): T {
 
 function lowest(part: Element): number {
   const { top, bottom } = part.getBoundingClientRect();
-  return Math.max(bottom, part.matches('.picture') ? 0 : top + part.scrollHeight);
+  return Math.max(bottom, top + part.scrollHeight);
 }
 
 /** Browsers refuse a canvas with a longer side. */
 const LONGEST_SIDE = 16_000;
 
-/** Twice as fine as the page, so that it stays sharp on a slide. */
-export async function pngOf({ svg, width, height }: Still): Promise<Blob> {
+/** Decoded; its letters may still be on their way: see `lettered`. */
+export async function imageOf({ svg }: Still): Promise<HTMLImageElement> {
   const image = new Image();
   image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   await image.decode().finally(() => URL.revokeObjectURL(image.src));
+  return image;
+}
+
+/** `fineness` = its pixels for one of the page, along a side. */
+export async function pngOf(still: Still, fineness: number): Promise<Blob> {
+  const { width, height } = still;
+  const image = await imageOf(still);
   await lettered(image);
-  const scale = Math.min(2, LONGEST_SIDE / Math.max(width, height));
+  const scale = Math.min(fineness, LONGEST_SIDE / Math.max(width, height));
   const canvas = document.createElement('canvas');
   canvas.width = width * scale;
   canvas.height = height * scale;
@@ -142,16 +167,20 @@ export async function pngOf({ svg, width, height }: Still): Promise<Blob> {
   return png;
 }
 
-/** An image reads its typefaces when it is first drawn, and tells nobody when it has: it is looked at until it rests. */
-async function lettered(image: HTMLImageElement): Promise<void> {
+/**
+ * An image reads its typefaces when it is first drawn, and tells nobody when it has: it is looked at until it rests.
+ * True = it was whole at the first look.
+ */
+export async function lettered(image: HTMLImageElement): Promise<boolean> {
   const pen = new OffscreenCanvas(256, 256).getContext('2d', { willReadFrequently: true });
-  let [before, rested] = ['', 0];
-  for (let looks = 0; pen !== null && rested < 3 && looks < 40; looks += 1) {
+  let [before, rested, looks] = ['', 0, 0];
+  for (; pen !== null && rested < 3 && looks < 40; looks += 1) {
     pen.drawImage(image, 0, 0, 256, 256);
     const now = new Uint32Array(pen.getImageData(0, 0, 256, 256).data.buffer).join();
     [before, rested] = [now, now === before ? rested + 1 : 0];
     await new Promise((resolve) => setTimeout(resolve, 40));
   }
+  return looks === rested + 1;
 }
 
 /** An element of the page with all that is in it, where it stands. */
@@ -271,13 +300,13 @@ function lines(node: Text, style: CSSStyleDeclaration, sheet: Sheet): string {
 
 function words(text: string, { x, y, height }: Box, style: CSSStyleDeclaration, sheet: Sheet) {
   note(text, style, sheet);
-  const fonts = Object.entries(INHERITED).filter(([name]) => /^(?:font|letter)/.test(name));
+  const ofLetters = Object.entries(INHERITED).filter(([name]) => /^(?:font|letter)/.test(name));
   const looks = {
     x,
     y: y + height / 2,
     'dominant-baseline': 'central',
     fill: colour(style.color),
-    ...differing(style, Object.fromEntries(fonts)),
+    ...differing(style, Object.fromEntries(ofLetters)),
     style: inline({ ...differing(style, OF_WORDS), 'white-space': 'pre' }),
   };
   return `${tag('text', looks, escaped(text))}\n`;
@@ -343,7 +372,8 @@ function referred(id: string, sheet: Sheet): string {
   const place = sheet.defs.push('') - 1;
   const name = `d${place}`;
   sheet.names.set(id, name);
-  const element = document.getElementById(id);
+  // The page may have the same drawing, in other colours.
+  const element = sheet.part.querySelector(`#${CSS.escape(id)}`) ?? document.getElementById(id);
   if (element !== null) sheet.defs[place] = mark(element, INHERITED, sheet, name);
   return name;
 }
@@ -362,7 +392,7 @@ function note(text: string, { fontFamily }: CSSStyleDeclaration, { letters }: Sh
 }
 
 /** The slices in which its letters lie. One that cannot be fetched fails the file: it would look otherwise. */
-async function typefaces(letters: Sheet['letters']): Promise<string> {
+export async function typefaces(letters: Sheet['letters']): Promise<string> {
   const faces = [...document.styleSheets]
     .flatMap((one) => [...one.cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule);
@@ -375,13 +405,22 @@ async function typefaces(letters: Sheet['letters']): Promise<string> {
         faces.filter(({ style }) => bare(style.fontFamily) === bare(family)).reverse(),
       );
     for (const letter of new Set(text)) {
-      const face = offered.find((one) => has(one, letter.codePointAt(0) ?? 0));
+      const key = letter + families;
+      const face = slices.get(key) ?? offered.find((one) => has(one, letter.codePointAt(0) ?? 0));
+      slices.set(key, face);
       if (face !== undefined) used.add(face);
     }
   }
-  const rules = faces.filter((face) => used.has(face)).map(embedded);
-  return (await Promise.all(rules)).join('\n');
+  const wanted = faces.filter((face) => used.has(face));
+  await Promise.all(
+    wanted.map(async (face) => rules.has(face) || rules.set(face, await embedded(face))),
+  );
+  return wanted.map((face) => rules.get(face)).join('\n');
 }
+
+/** A film asks for the same with each frame. */
+const slices = new Map<string, CSSFontFaceRule | undefined>();
+const rules = new Map<CSSFontFaceRule, string>();
 
 function bare(family: string): string {
   return family.replace(/["']/g, '').trim();

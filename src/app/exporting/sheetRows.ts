@@ -1,13 +1,30 @@
 /** What is on the stage, as rows: a cluster's pods and nodes, a panel's tables, or what its marks tell a screen reader. */
 
-type Rows = readonly (readonly string[])[];
+export type Rows = readonly (readonly string[])[];
 
 export const TABLES = 'table, [role="grid"], [role="table"]';
-export const MARKS = '[data-entity][aria-label]';
+const MARKS = '[data-entity][aria-label]';
 
 /** RFC 4180. Without the mark at its head Excel reads Korean as Latin-1. */
 export function csvOf(rows: Rows): string {
   return `\uFEFF${rows.map((row) => `${row.map(quoted).join(',')}\r\n`).join('')}`;
+}
+
+/** One object a row. A cell that is a number or a truth value is one here; of two columns with one name the later is numbered. */
+export function jsonOf([head = [], ...rows]: Rows): string {
+  const names = head.map((name, x) =>
+    name !== '' && head.indexOf(name) === x ? name : `${name} ${x + 1}`.trim(),
+  );
+  const typed = (cell = '') =>
+    cell === 'true' ||
+    cell === 'false' ||
+    (Number.isFinite(Number(cell)) && String(Number(cell)) === cell)
+      ? JSON.parse(cell)
+      : cell;
+  const records = rows.map((row) =>
+    Object.fromEntries(names.map((name, x) => [name, typed(row[x])])),
+  );
+  return `${JSON.stringify(records, null, 2)}\n`;
 }
 
 function quoted(cell: string): string {
@@ -21,7 +38,13 @@ export function rowsOfRecords(records: readonly Exclude<Cell, string>[]): Rows {
   return unfolded([[''], ...records.map((record) => [record])]);
 }
 
-export function rowsOfMarks(part: Element): Rows {
+/** Where nothing in it is a thing of the run, the lines that it says. */
+export function rowsOfMarks(part: HTMLElement): Rows {
+  if (part.querySelector(MARKS) === null) {
+    // biome-ignore lint/performance/useDomNodeTextContent: only what is seen, line by line
+    const lines = part.innerText.split('\n').filter((line) => line.trim() !== '');
+    return [['description'], ...lines.map((line) => [line])];
+  }
   const rows = [...part.querySelectorAll(MARKS)].map((mark) =>
     ['data-entity', 'data-state', 'aria-label'].map((name) => mark.getAttribute(name) ?? ''),
   );
