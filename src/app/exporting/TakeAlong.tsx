@@ -256,7 +256,7 @@ function useVideo(
       >
         {choices.map(({ label, seconds: own }, i) => (
           <option key={step === null ? own : label} value={i}>
-            {own === 0 ? label : `${label}, ${words.seconds(own)}`}
+            {own === 0 ? label : `${label}, ${(step === null ? words.atMost : words.seconds)(own)}`}
           </option>
         ))}
       </select>

@@ -96,6 +96,8 @@ async function drawAll(script: Script, job: Job) {
   const size = SIZES[script.figure.asks];
   const room = { x: EDGE, y: 0, width: size.width - 2 * EDGE, height: size.height };
   const all = script.steps.flatMap(({ film }) => (film === null ? [] : stillsOf(film))).length;
+  // Printers draw a hairline where grounds end together.
+  const viewBox = `2 2 ${size.width - 4} ${size.height - 4}`;
   const letters = new Map<string, string>();
   const classes = new Map<string, string>();
   const classOf = (_: string, style: string) =>
@@ -122,7 +124,7 @@ async function drawAll(script: Script, job: Job) {
         one.replace(/( id="|url\(#)d/g, `$1p${done}d`).replace(/ style="([^"]*)"/, classOf),
       );
       const now = clauses.slice(told, shot.told).join(' ');
-      const head = { viewBox: `0 0 ${size.width} ${size.height}`, role: 'img', 'aria-label': now };
+      const head = { viewBox, role: 'img', 'aria-label': now };
       panels[index]?.push({
         picture: tag('svg', head, marks),
         before: clauses.slice(0, told).join(' '),
