@@ -47,7 +47,7 @@ try {
   await shoot(await open('minority-leader?step=3&theme=projector', 1024, 768), 'projector.png');
 
   // In the second branch the network heals before the majority misses its leader.
-  const branches = await open('minority-leader?free=1&p=raft&t=1.8s', 1440, 900);
+  const branches = await open('minority-leader?free=1&p=raft&t=1.8s', 1440, 1080);
   await branches.keyboard.press('Control+k');
   await branches.getByRole('dialog').getByRole('combobox').fill('heal');
   await branches.locator('[data-entry^="deed/heal"]').first().click();

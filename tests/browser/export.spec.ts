@@ -21,7 +21,7 @@ async function files(page: Page): Promise<void> {
     await page.getByText('More', { exact: true }).click();
     await page.getByRole('button', { name: 'Handout, video' }).click();
   } else {
-    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByLabel('Picture, data').check();
   }
 }
@@ -71,7 +71,7 @@ async function expectFourFiles(page: Page): Promise<string> {
   const svg = (await taken(page, /: SVG$/)).toString();
   expect((await taken(page, /: SVG$/)).toString()).toBe(svg);
   expect(svg).toMatch(/<text/);
-  expect(svg).not.toMatch(/var\(--|class=|url\((?!#|data:)|NaN/);
+  expect(svg.replace(/base64,[^)]*/g, '')).not.toMatch(/var\(--|class=|url\((?!#|data:)|NaN/);
   await page.getByLabel('Size of a PNG').selectOption('3');
   const png = await taken(page, /: PNG$/);
   expect(png.readUInt32BE(16)).toBe(3 * Number(/ width="(\d+)"/.exec(svg)?.[1]));
@@ -129,7 +129,8 @@ test('a handout asks first and answers last, on paper and as a file', async ({ p
 });
 
 test('a video has duration × rate frames, and so has a GIF', async ({ page }) => {
-  await open(page, '#/s/minority-leader?step=8');
+  // Every day a step in which nothing moves: one picture is drawn.
+  await open(page, `#/s/minority-leader?step=${isFull ? 8 : 9}`);
   await files(page);
   const seconds = await promised(page);
   await expectWhole(await taken(page, 'Video: WebM'), seconds);

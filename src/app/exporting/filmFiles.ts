@@ -19,13 +19,19 @@ async function* painted(
   seconds: number,
   job: Job,
 ) {
-  let [frame, shown, isPrompt] = [0, '', true];
+  let [frame, shown] = [0, ''];
+  let isPrompt: boolean | null = null;
+  const holding = new Map<string, HTMLImageElement>();
   for await (const still of reel.frames(rate, job)) {
     if (still.svg !== shown) {
       const image = await imageOf(still);
-      // Waiting for letters takes longer than all the rest. A browser that has them at once is only checked now and then.
-      if (!isPrompt || shown === '' || frame % (4 * rate) === 0)
-        isPrompt = (await lettered(image)) && isPrompt;
+      // Waiting for letters takes longer than all the rest. Chromium has them at once while another image holds the
+      // same typefaces; whether this browser does is tried once.
+      const faces = still.svg.slice(still.svg.lastIndexOf('<style'));
+      if (!holding.has(faces)) {
+        holding.set(faces, image);
+        await lettered(image);
+      } else if (isPrompt !== true) isPrompt = (await lettered(image)) && isPrompt === null;
       pen.drawImage(image, 0, 0, pen.canvas.width, pen.canvas.height);
       shown = still.svg;
     }
