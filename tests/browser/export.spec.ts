@@ -120,10 +120,11 @@ test('a handout asks first and answers last, on paper and as a file', async ({ p
 
   await page.getByRole('button', { name: /: Print$/ }).click();
   await expect(page.getByRole('dialog')).toContainText('print dialog');
-  for (const format of ['A4', 'Letter'])
-    expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(
-      4,
-    );
+  // Letter is shorter: the reasons get a page of their own there.
+  for (const [format, pages] of Object.entries({ A4: 4, Letter: 5 })) {
+    const pdf = (await page.pdf({ format })).toString('latin1');
+    expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(pages);
+  }
   await page.keyboard.press('Escape');
   await expect(page.locator('#handout, .studio')).toHaveCount(0);
 });

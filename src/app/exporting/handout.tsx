@@ -25,9 +25,9 @@ export interface Handout {
   readonly letters: Map<string, string>;
 }
 
-/** Two abreast, or one across the page: letters of 14 px are then 6 pt high. */
-const SIZES = { beside: { width: 580, height: 430 }, below: { width: 1024, height: 430 } } as const;
-const EDGE = 24;
+/** Two abreast, or one across the page: letters of 14 px are then 5 or 6 pt high. */
+const SIZES = { beside: { width: 740, height: 530 }, below: { width: 1064, height: 440 } } as const;
+const EDGE = 44;
 
 interface Panel {
   readonly picture: string;
