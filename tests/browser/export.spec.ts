@@ -121,7 +121,7 @@ test('a handout asks first and answers last, on paper and as a file', async ({ p
   await page.getByRole('button', { name: /: Print$/ }).click();
   await expect(page.getByRole('dialog')).toContainText('print dialog');
   // Letter is shorter: the reasons get a page of their own there.
-  for (const [format, pages] of Object.entries({ A4: 4, Letter: 5 })) {
+  for (const [format, pages] of Object.entries(isFull ? { A4: 4, Letter: 5 } : { A4: 4 })) {
     const pdf = (await page.pdf({ format })).toString('latin1');
     expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(pages);
   }
@@ -179,13 +179,14 @@ test('Explore is filmed to the end of its run while the cursor stays; without an
   await encoder.evaluate((VideoEncoder) => void Object.assign(window, { VideoEncoder }));
 });
 
-test('the scheduler’s scores are there while its board is closed', async ({ page }) => {
-  await open(page, '#/s/score?mode=explore&t=30s&p=cluster');
-  await files(page);
-  const [best] = JSON.parse((await taken(page, /^Scheduler: .*JSON$/)).toString());
-  expect(best).toMatchObject({ pod: 'model', node: 'node-1', total: 586, chosen: true });
-  await expect(page.locator('[data-panel="scheduler"]')).toHaveCount(0);
-});
+if (isFull)
+  test('the scheduler’s scores are there while its board is closed', async ({ page }) => {
+    await open(page, '#/s/score?mode=explore&t=30s&p=cluster');
+    await files(page);
+    const [best] = JSON.parse((await taken(page, /^Scheduler: .*JSON$/)).toString());
+    expect(best).toMatchObject({ pod: 'model', node: 'node-1', total: 586, chosen: true });
+    await expect(page.locator('[data-panel="scheduler"]')).toHaveCount(0);
+  });
 
 if (isFull) {
   const lessons = lessonsByFigure();
