@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import type { Work } from '../src/app/shell/Licences';
 
-/** What may be shipped. Each asks for its text to go along and, the EPL, for the way to the source; none for more. */
+/** What may be shipped. Each asks for its text to go along and, EPL and MPL, for the way to the source; none for more. */
 const ALLOWED = [
   'MIT',
   'ISC',
@@ -13,6 +13,7 @@ const ALLOWED = [
   'Apache-2.0',
   'OFL-1.1',
   'EPL-2.0',
+  'MPL-2.0',
 ];
 
 /** Of the service worker, which is built when the list is written already. */

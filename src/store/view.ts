@@ -27,7 +27,7 @@ export interface View {
   readonly keysOpen: boolean;
   readonly paletteOpen: boolean;
   /** A kind of file = it opens where that can be taken along. */
-  readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl';
+  readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl' | 'print' | 'film';
   /** The dialog with the classroom file is open. */
   readonly offlineOpen: boolean;
   /** One is stored in this browser, and the viewer has not put it off. */
