@@ -162,9 +162,9 @@ function pictureOf(names: readonly string[], before: ReadonlySet<string>, lang: 
 
 function optionsOn(stage: Element, lang: Lang): string {
   // Without the mark of one's own vote, which a second vote takes back.
-  const options = all(stage, '[data-option]:enabled > span').map(
+  const options = all(stage, '[data-option]:enabled').map(
     (option, i) =>
-      `${i + 1}: ${nameOf(option).replace(`, ${option.querySelector('em')?.textContent}`, '')}`,
+      `${i + 1}: ${nameOf(option.querySelector(':scope > span') ?? option).replace(`, ${option.querySelector('em')?.textContent}`, '')}`,
   );
   return options.length === 0 ? '' : `${texts[lang].options} ${sentences(options)}`;
 }
