@@ -85,6 +85,13 @@ export function worksOf(modules: Iterable<string>): Work[] {
     apache('taken', 'Kubernetes', 'kubernetes/kubernetes', 'The Kubernetes Authors'),
     apache('taken', 'etcd', 'etcd-io/etcd', 'The etcd Authors'),
     apache('taken', 'etcd raft', 'etcd-io/raft', 'The etcd Authors'),
+    apache('taken', 'Kubernetes CSI sidecars', 'kubernetes-csi', 'The Kubernetes Authors'),
+    apache('taken', 'cel-go', 'google/cel-go', 'Google LLC'),
+    {
+      ...{ group: 'taken', name: 'robfig/cron', version: '', licence: 'MIT' },
+      source: 'https://github.com/robfig/cron',
+      text: `Copyright (C) 2012 Rob Figueiredo\n\n${mitWords()}`,
+    },
     {
       ...{ group: 'taken', name: 'IANA time zone database', version: '', licence: 'public domain' },
       ...{ source: 'https://github.com/eggert/tz', text: 'Its data are in the public domain.' },
@@ -139,6 +146,10 @@ function mitOf(folder: string): string[] {
   const notice = existsSync(readme) && /^Copyright .*/m.exec(readFileSync(readme, 'utf8'))?.[0];
   const { author } = manifestOf(folder);
   const holder = notice || (author && `Copyright ${author.name ?? author}`);
+  return holder ? [holder, mitWords()] : [];
+}
+
+function mitWords(): string {
   const own = readFileSync('LICENSE', 'utf8');
-  return holder ? [holder, own.slice(own.indexOf('Permission is'))] : [];
+  return own.slice(own.indexOf('Permission is'));
 }

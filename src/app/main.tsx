@@ -69,8 +69,10 @@ const root = createRoot(element);
 showPage(0);
 followCursor(store, session);
 rememberLesson(store);
-if (!isEmbed) hearArrivals(window, (incoming) => changeView(store, { incoming }));
-comeBack(store);
+if (!isEmbed) {
+  hearArrivals(window, (incoming) => changeView(store, { incoming }));
+  comeBack(store);
+}
 let stopFollowing = address.start();
 let visitors = 0;
 window.orrery = createTestHooks({
@@ -95,10 +97,11 @@ void window.orrery.ready.then(async () => {
   await lessonPicture();
   await idle();
   void import('../ui/styles/fonts');
-  void import('./sharing/leaving').then(
-    ({ keepWhenLeft }) => keepWhenLeft(store, address),
-    () => undefined,
-  );
+  if (!isEmbed)
+    void import('./sharing/leaving').then(
+      ({ keepWhenLeft }) => keepWhenLeft(store, address),
+      () => undefined,
+    );
   return prepareForSilence();
 });
 

@@ -108,6 +108,7 @@ export const CARDS: Readonly<
   controllers: () => import('./controllers/page/ControllersCard'),
   cloud: () => import('./cloud/page/CloudManagerCard'),
   provider: () => import('./cloud/page/ProviderCard'),
+  storage: () => import('./storage/page/DriverCard'),
   kubelet: () => import('./kubelet/page/KubeletCard'),
   kubectl: () => import('./kubectl/page/KubectlCard'),
   pod: object,

@@ -49,4 +49,6 @@ test('a draft travels in a link with its comments', async () => {
 
 test('CSV quotes what would end a cell, and hands no formula to a spreadsheet', () => {
   expect(csvOf([['a,"b"', '=1+1', '-3']])).toBe('\uFEFF"a,""b""",\'=1+1,-3\r\n');
+  for (const formula of ['+1+\nHYPERLINK("x")', '\t=1+1', '-A1+B1'])
+    expect(csvOf([[formula]])).toMatch(/^\uFEFF"?'/);
 });

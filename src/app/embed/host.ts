@@ -73,6 +73,11 @@ const NO_RUN: Refusal = {
   remedy: 'copy the address from Share, with all that follows the #',
 };
 
+function failureOf(error: unknown): Refusal {
+  const message = error instanceof Error ? error.message : String(error);
+  return { path: '', message, remedy: 'send it again, or load the frame anew' };
+}
+
 /** Hears and tells the parent window, and only while it has this origin. Returns how to stop. */
 export function connectHost({ store, session, address }: Orrery, origin: string): () => void {
   let isOpen = true;
@@ -204,12 +209,15 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       }
     }),
   ];
-  let queue = stateOf().then((state) => {
-    if (!isOpen) return;
-    post(state === null ? { type: 'error', ...NO_RUN } : { type: 'ready', ...state });
-    leaves.push(onAnyChange(store, tellChanges));
-    tellChanges();
-  });
+  let queue = stateOf().then(
+    (state) => {
+      if (!isOpen) return;
+      post(state === null ? { type: 'error', ...NO_RUN } : { type: 'ready', ...state });
+      leaves.push(onAnyChange(store, tellChanges));
+      tellChanges();
+    },
+    (error: unknown) => void post({ type: 'error', ...failureOf(error) }),
+  );
 
   function hear({ source, origin: from, data }: MessageEvent): void {
     // A stranger is not even told that he was refused.
@@ -217,7 +225,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     if (read === null) return;
     queue = queue.then(async () => {
       if ('refusal' in read) return void post({ type: 'error', ...read.refusal });
-      const refusal = await obey(read.command).catch(() => NO_RUN);
+      const refusal = await obey(read.command).catch(failureOf);
       if (refusal !== undefined) post({ type: 'error', ...refusal, ...idOf(read.command) });
     });
   }

@@ -100,6 +100,7 @@ export function exploredReel(page: Orrery, from: number, until: number, seconds:
       const { run, view, branches, selection, workload } = state;
       if (run === null) return;
       const store = copyOf(state);
+      job.signal.throwIfAborted();
       const player = createPlayer();
       job.signal.addEventListener('abort', () => player.close());
       const session = createSession({

@@ -29,7 +29,8 @@ export function jsonOf([head = [], ...rows]: Rows): string {
 
 function quoted(cell: string): string {
   // Names and values come from strangers' links, and a spreadsheet would run them as formulas.
-  const text = /^(?:[=@]|[+-].*[(|!])/.test(cell) ? `'${cell}` : cell;
+  const isAmount = /^[+-](?:[\d.]+\s?[a-zµ%]*)?$/.test(cell);
+  const text = /^[=@+\-\t\r]/.test(cell) && !isAmount ? `'${cell}` : cell;
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

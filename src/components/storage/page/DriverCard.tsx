@@ -1,0 +1,36 @@
+import { CardHead, Recent } from '../../../ui/card';
+import { useCardSay } from '../../../ui/cardWords';
+import { useOrreryState } from '../../../ui/orrery';
+
+/** A process of the storage driver: what it is for, and what it has done lately. */
+export default function DriverCard({ id }: { id: string }) {
+  const say = useCardSay();
+  const words = driverTexts[useOrreryState(({ view }) => view.lang)];
+  const process = useOrreryState(({ instant }) => instant.objects.get(id));
+  if (process?.kind !== 'storage') return <p className="hint">{say('inspector.gone')}</p>;
+  const { name, driver, status } = process;
+  const does = name === 'attacher' ? words.attaches(driver) : words.provisions(driver);
+  return (
+    <article data-entity={id}>
+      <CardHead glyph={null} name={id} sentence={`${does} ${words[status]}`} />
+      <Recent entity={id} />
+    </article>
+  );
+}
+
+export const driverTexts = {
+  en: {
+    provisions: (driver: string) => `Makes and deletes the volumes of ${driver}.`,
+    attaches: (driver: string) => `Attaches the disks of ${driver} to nodes, and takes them off.`,
+    running: 'It is running.',
+    stopped: 'It is stopped.',
+    paused: 'It is paused.',
+  },
+  ko: {
+    provisions: (driver: string) => `${driver}의 볼륨을 만들고 지워요.`,
+    attaches: (driver: string) => `${driver}의 디스크를 노드에 붙이고 떼요.`,
+    running: '실행 중이에요.',
+    stopped: '멈춰 있어요.',
+    paused: '일시 정지돼 있어요.',
+  },
+};
