@@ -4,8 +4,8 @@ metadata:
   name: bad-tuesday
   title: { en: Bad Tuesday, ko: 나쁜 화요일 }
   summary: &takeaway
-    en: No part of Kubernetes waits for all the others. Each goes on with what it knows.
-    ko: 쿠버네티스의 어느 부분도 나머지를 다 기다리지 않아요. 저마다 아는 것으로 계속해요.
+    en: A cut stops changes, not pods. Each part goes on with what it knows.
+    ko: 끊기면 멈추는 것은 변경이지 파드가 아니에요. 저마다 아는 것으로 계속해요.
   question:
     { en: A whole zone is cut off. What stops?, ko: 존 하나가 통째로 끊기면 무엇이 멈출까요? }
   topic: capstone

@@ -101,7 +101,7 @@ lesson:
     clauses:
       - en: "An “ok” is a promise: this write will stay."
         ko: "“ok”는 이 쓰기가 남는다는 약속이에요."
-      - en: "Here a leader promises as soon as a majority has a copy. Real Raft asks for more."
+      - en: "Here a leader promises as soon as a majority has a copy. Real Raft has one more rule."
         ko: "여기서는 사본이 과반수만 되면 약속해요. 진짜 Raft에는 규칙이 하나 더 있어요."
     noteRef: E5
   - stop: { moment: stored, plus: 20ms }

@@ -183,7 +183,6 @@ lesson:
     noteRef: E5
   - stop: { moment: kept }
     from: { moment: push-e }
-    show: [members, ownTermCommit, entries, latest, clients, titled]
     fly:
       - { type: App, from: e3, to: e4, label: x=1, first: 1 }
       - { type: App, from: e3, to: e5, label: x=1, first: 1 }

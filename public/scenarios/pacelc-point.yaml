@@ -101,8 +101,8 @@ lesson:
     clauses:
       - en: "This point is etcd with strict reads. Further right is slower."
         ko: "이 점이 엄격한 읽기의 etcd예요. 오른쪽일수록 느려요."
-      - en: "Most clients are near the leader, so the usual wait is short."
-        ko: "대부분은 리더 가까이에 있어서 보통은 금방이에요."
+      - en: "It is the usual wait of all five machines’ readers, and three are near the leader."
+        ko: "다섯 대 모두에서 읽을 때의 보통 값이고, 셋은 리더 가까이에 있어요."
     noteRef: E4
   - stop: 5902ms
     clauses:

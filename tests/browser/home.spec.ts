@@ -23,6 +23,12 @@ for (const [width, height] of [
         return scrollHeight > window.innerHeight || scrollWidth > window.innerWidth;
       });
       expect([name, isScrolled]).toEqual([name, false]);
+      const cut = await page
+        .locator('.lesson-title')
+        .evaluateAll((all) =>
+          all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent),
+        );
+      expect(cut).toEqual([]);
     }
   });
 

@@ -46,7 +46,7 @@ const en = {
   'more.projector': 'Projector',
   'more.keys': 'Keyboard shortcuts',
   'more.open': 'Open a file…',
-  'more.classroom': 'Download for classroom…',
+  'more.classroom': 'Use offline, or download…',
 } as const;
 
 const ko: Readonly<Record<keyof typeof en, string>> = {
@@ -92,7 +92,7 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'more.projector': '프로젝터',
   'more.keys': '단축키',
   'more.open': '파일 열기…',
-  'more.classroom': '수업용 파일 내려받기…',
+  'more.classroom': '오프라인으로 쓰기, 내려받기…',
 };
 
 const says = { en: sayer(en), ko: sayer(ko) };

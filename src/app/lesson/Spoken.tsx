@@ -36,15 +36,15 @@ export default function Spoken() {
   useEffect(() => {
     document.querySelector('.lesson-page.overlong')?.scrollIntoView();
   }, [step]);
-  const isAsking = useAsked()?.state === 'open';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and each question's last option would lie under the buttons.
+  const asking = useAsked()?.state;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and a question's last option or its verdict would lie under the buttons.
   useEffect(() => {
-    if (!isAsking || innerHeight < SLIDE) return;
-    const reveal = () =>
-      document.querySelector('.overlong .options')?.scrollIntoView({ block: 'nearest' });
-    const frame = requestAnimationFrame(reveal);
-    return () => cancelAnimationFrame(frame);
-  }, [isAsking, step]);
+    const list = document.querySelector('.overlong .options');
+    if (list === null || innerHeight < SLIDE) return;
+    const growth = new ResizeObserver(() => list.scrollIntoView({ block: 'nearest' }));
+    growth.observe(list);
+    return () => growth.disconnect();
+  }, [asking, step, isOver]);
   const [said, setSaid] = useState({ step, lang, lines: [] as readonly string[] });
   /** What the picture held when it was last told of. */
   const known = useRef<readonly string[]>([]);
