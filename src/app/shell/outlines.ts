@@ -5,6 +5,8 @@ import { useOrrery } from '../../ui/orrery';
 const MARKS = ':is(.picture, .panel-space) svg [role="button"][aria-label]';
 /** Where more things than these are drawn and all have changed, outlines would single nothing out. */
 const FEW = 4;
+/** The same where more than these have changed and are most of the picture, as after a long leap. */
+const MANY = 8;
 
 /**
  * With less motion nothing draws the eye to what has changed since the still before, so it is outlined, in a lesson
@@ -27,7 +29,8 @@ export function useOutlines(watch: (onStill: () => void) => () => void): void {
       const all = marks().filter((mark) => places.has(placeOf(mark)));
       // A name may tell more than is drawn, and a look may change for the sake of another thing.
       const changed = all.filter((mark) => !names.has(nameOf(mark)) && !looks.has(lookOf(mark)));
-      if (changed.length < all.length || all.length <= FEW)
+      const isFlood = changed.length > Math.max(MANY, all.length / 2);
+      if (!isFlood && (changed.length < all.length || all.length <= FEW))
         for (const mark of changed) bodyOf(mark).setAttribute('data-changed', '');
     }
     function soon(): void {
