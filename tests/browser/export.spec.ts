@@ -88,6 +88,9 @@ test('a step is the same SVG twice, and after a reload in another window', async
   await files(page);
   const svg = await expectFourFiles(page);
   expect(svg).toMatch(/>They elect e\d\./);
+  // Links count the step that answers as well; viewers and files do not.
+  expect(svg).toContain(' · 4/8<');
+  await expect(page.getByRole('dialog')).toContainText('minority-leader-picture-step4.json');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.reload();
   await ready(page);
@@ -95,7 +98,7 @@ test('a step is the same SVG twice, and after a reload in another window', async
   expect((await taken(page, /: SVG$/)).toString()).toBe(svg);
 });
 
-test('a handout asks first and answers last, on paper and as a file', async ({ page }) => {
+test('a handout asks first and answers overleaf, on paper and as a file', async ({ page }) => {
   await open(page, '#/s/minority-leader?theme=dark');
   await files(page);
   const file = (await taken(page, /: HTML$/)).toString();
@@ -103,15 +106,15 @@ test('a handout asks first and answers last, on paper and as a file', async ({ p
   // The dark theme's ink.
   expect(file).not.toContain('rgb(236, 234, 228)');
   const parts = file.split('<section>').map((one) => one.replace(/<svg.*?<\/svg>|<[^>]*>/gs, ''));
-  expect(parts[1]).toMatch(/What will the writer hear\?A.*B.*CNothing, until it gives up\s*$/);
+  expect(parts[1]).toMatch(/What will the writer hear\?1.*2.*3Nothing, until it gives up\s*$/);
+  const labels = [...file.matchAll(/<figcaption><b>(\w+)/g)].map(([, label]) => label);
+  expect(labels.join(' ')).toBe('1 2 3a 3b 4a 4b 5 6a 6b 6c 6d 7');
+  const pageOf = (said: string) => parts.findIndex((part) => part.includes(said));
+  expect(['The writer hears nothing', 'x=1 is erased.'].map(pageOf)).toEqual([2, 3]);
+  expect(parts[2]).toMatch(/^3b\s*The writer hears nothing/);
+  expect(file.split('<section>').at(-1)).not.toContain('<figure>');
   const answers = parts.pop();
-  for (const said of [
-    'The writer hears nothing',
-    'x=1 is erased.',
-    '✓ C',
-    'e1 does not know',
-    'can promise nothing',
-  ]) {
+  for (const said of ['✓ 3', 'e1 does not know', 'can promise nothing']) {
     expect(parts.join()).not.toContain(said);
     expect(answers).toContain(said);
   }
@@ -120,7 +123,7 @@ test('a handout asks first and answers last, on paper and as a file', async ({ p
 
   await page.getByRole('button', { name: /: Print$/ }).click();
   await expect(page.getByRole('dialog')).toContainText('print dialog');
-  // Letter is shorter: the reasons get a page of their own there.
+  // Letter is shorter: the second question and its stills get a page of their own there.
   for (const [format, pages] of Object.entries(isFull ? { A4: 4, Letter: 5 } : { A4: 4 })) {
     const pdf = (await page.pdf({ format })).toString('latin1');
     expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(pages);

@@ -5,6 +5,7 @@ import { later } from '../../ui/later';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
+import { placeOf } from '../lesson/segments';
 import { texts as shareTexts } from '../sharing/texts';
 import { lessonReel, type Script, scriptOf } from './lessonSlides';
 import { GIF, type Reel } from './studio';
@@ -56,7 +57,8 @@ export default function TakeAlong() {
   if (input === undefined) return null;
 
   const { id, title, cluster } = input.scenario;
-  const moment = step === null ? [tab, `${at / 1e6}s`] : [`step${step + 1}`];
+  const moment =
+    step === null ? [tab, `${at / 1e6}s`] : [`step${placeOf(input.scenario, step).number}`];
   const heading = `${title[lang]} · ${printTime(at)}`;
   const all: readonly Ware[] = [
     ...(step === null

@@ -5,7 +5,7 @@ import { placeOf } from '../lesson/segments';
 import { codeOf } from '../sharing/QrCode';
 import { isLocal, QR_MAX } from '../sharing/sharedLink';
 import looks from './handout.css?inline';
-import { type Asked, Drawn, type Script, type Step } from './lessonSlides';
+import { type Asked, Drawn, type Script } from './lessonSlides';
 import { escaped, tag } from './stillBoxes';
 import { marksOf, typefaces } from './stillPicture';
 import { breath, type Job, openStudio } from './studio';
@@ -13,7 +13,7 @@ import { texts } from './texts';
 
 /**
  * A lesson on paper: one still for each clause; clauses that become true together share theirs. A page ends with a
- * question, since whatever comes next gives something away, and the steps that answer stand behind all the others.
+ * question and the next one opens with what the run answers; the reasons have the last page to themselves.
  * It is written as text, once for the printer and the file; whatever a document says goes through `escaped`.
  */
 export interface Handout {
@@ -25,11 +25,13 @@ export interface Handout {
   readonly letters: Map<string, string>;
 }
 
-/** Two abreast, or one across the page: letters of 14 px are then 5 or 6 pt high. */
-const SIZES = { beside: { width: 740, height: 530 }, below: { width: 1064, height: 440 } } as const;
-const EDGE = 44;
+/** Two abreast, or one across the page: drawn as for a wall, letters of 18 px are then 6 or 8 pt high. */
+const SIZES = { beside: { width: 700, height: 520 }, below: { width: 1024, height: 440 } } as const;
+const EDGE = 24;
 
 interface Panel {
+  /** Of its step, as the viewer sees it. */
+  readonly number: number;
   readonly picture: string;
   /** What was true before, and what is true now. */
   readonly before: string;
@@ -41,43 +43,36 @@ export async function handoutOf(script: Script, url: string, job: Job): Promise<
   const { scenario, lang, steps, figure } = script;
   const words = texts[lang].paper;
   const { panels, styles, letters } = await drawAll(script, job);
-  const numberOf = ({ index }: Step) => placeOf(scenario, index).number;
-  const isAnswer = ({ index }: Step) =>
-    steps[index - 1]?.asked != null || scenario.lesson[index]?.scene?.isAnswer === true;
   const questions = steps.flatMap(({ asked, film }) => (film && asked) ?? []);
   const nameOf = (asked: Asked) => words.question(questions.indexOf(asked) + 1);
-  const told = (step: Step) =>
-    (panels[step.index] ?? []).map((one) => figureOf(numberOf(step), one));
+  const all = panels.flat();
+  /** The number on the wall; stills that share one are 4a, 4b. */
+  function labelOf(panel: Panel): string {
+    const same = all.filter(({ number }) => number === panel.number);
+    return `${panel.number}${same.length > 1 ? String.fromCharCode(97 + same.indexOf(panel)) : ''}`;
+  }
 
   const pages: string[][] = [[]];
-  for (const step of steps.filter(({ film }) => film !== null)) {
-    const { asked } = step;
-    const last = panels[step.index]?.at(-1);
-    // Of an answer that asks anew only the picture is needed here.
-    const bare = asked && last ? [figureOf(numberOf(step), { ...last, before: '', now: '' })] : [];
-    const own = isAnswer(step) ? bare : told(step);
-    if (asked === null) pages.at(-1)?.push(...own);
-    else {
-      const pair = html('div.asking', own.pop() ?? '', questionOf(nameOf(asked), asked, script));
-      pages.at(-1)?.push(...own, pair);
-      pages.push([]);
-    }
+  for (const { index, asked } of steps.filter(({ film }) => film !== null)) {
+    const page = pages.at(-1) ?? [];
+    page.push(...(panels[index] ?? []).map((one) => figureOf(labelOf(one), one)));
+    if (asked === null) continue;
+    // A question stays with the last row of stills: beside one, or under two.
+    const row = page.splice(figure.asks === 'beside' && page.length % 2 === 0 ? -2 : -1);
+    page.push(html('div.asking', ...row, questionOf(nameOf(asked), asked, script)));
+    pages.push([]);
   }
   const title = scenario.title[lang];
-  const grid = (inside: readonly string[]) => html(`div.stills ${figure.asks}`, ...inside);
-  const shown = steps.filter(isAnswer).flatMap(told);
   const sections = pages
     .filter((page) => page.length > 0)
-    .map((page) => html('section', grid(page)));
+    .map((page) => html('section', html(`div.stills ${figure.asks}`, ...page)));
   const key = questions.map((asked) => answerOf(nameOf(asked), asked, script));
   const markup = [
     html('header', text('h1', title), text('p', questions.length > 0 ? words.how : 'Orrery')),
     ...sections,
-    html(
-      questions.length > 0 ? 'section' : 'div',
-      shown.length > 0 ? text('h2', words.shown) + grid(shown) : '',
-      html('div.last', key.length > 0 ? text('h2', words.answers) : '', ...key, endOf(script, url)),
-    ),
+    key.length > 0
+      ? html('section', text('h2', words.answers), ...key, endOf(script, url))
+      : endOf(script, url),
   ].join('\n');
   const { fontFamily } = getComputedStyle(document.body);
   letters.set(fontFamily, (letters.get(fontFamily) ?? '') + markup.replace(/<[^>]*>/g, ''));
@@ -114,7 +109,15 @@ async function drawAll(script: Script, job: Job) {
       const drawn = await marksOf(
         draw(
           <div className="slide">
-            <Drawn script={script} index={index} shot={shot} size={size} room={room} still={true} />
+            <Drawn
+              script={script}
+              index={index}
+              shot={shot}
+              size={size}
+              room={room}
+              variant="projector"
+              still={true}
+            />
           </div>,
         ),
       );
@@ -126,6 +129,7 @@ async function drawAll(script: Script, job: Job) {
       const now = clauses.slice(told, shot.told).join(' ');
       const head = { viewBox, role: 'img', 'aria-label': now };
       panels[index]?.push({
+        number: placeOf(script.scenario, index).number,
         picture: tag('svg', head, marks),
         before: clauses.slice(0, told).join(' '),
         now,
@@ -137,14 +141,14 @@ async function drawAll(script: Script, job: Job) {
   return { panels, styles, letters };
 }
 
-function figureOf(number: number, { picture, before, now }: Panel): string {
+function figureOf(label: string, { picture, before, now }: Panel): string {
   const sentence = html('p', text('span.before', before), ' ', escaped(now));
-  return html('figure', html('figcaption', text('b', String(number)), sentence), picture);
+  return html('figure', html('figcaption', text('b', label), sentence), picture);
 }
 
 function questionOf(name: string, { question, options }: Asked, { lang }: Script): string {
   const offered = options.map((option, i) =>
-    html('li', text('b', letterOf(i)), text('span', option)),
+    html('li', text('b', String(i + 1)), text('span', option)),
   );
   return html(
     'div.question',
@@ -152,10 +156,6 @@ function questionOf(name: string, { question, options }: Asked, { lang }: Script
     text('p', question),
     options.length > 0 ? html('ol', ...offered) : text('p.blank', texts[lang].paper.mark),
   );
-}
-
-function letterOf(option: number): string {
-  return String.fromCharCode(65 + option);
 }
 
 /** What is right and why, and why the others are not. */
@@ -171,8 +171,8 @@ function answerOf(
   if (ask.kind === 'choice' && answer?.kind === 'choice')
     ask.options.forEach(({ because }, i) => {
       const what = options[i] ?? '';
-      if (i === answer.option) lines.unshift(line('right', `✓ ${letterOf(i)}`, what, explained));
-      else lines.push(line('wrong', `✗ ${letterOf(i)}`, what, (because ?? ask.because)?.[lang]));
+      if (i === answer.option) lines.unshift(line('right', `✓ ${i + 1}`, what, explained));
+      else lines.push(line('wrong', `✗ ${i + 1}`, what, (because ?? ask.because)?.[lang]));
     });
   else if (ask.kind === 'entity' && answer?.kind === 'entity') {
     const right = answer.entity.slice(answer.entity.lastIndexOf('/') + 1);

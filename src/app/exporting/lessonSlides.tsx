@@ -86,7 +86,7 @@ export async function scriptOf({ store, session }: Orrery, lang: Lang): Promise<
   };
 }
 
-interface DrawnProps extends Pick<FigureProps, 'size' | 'room' | 'still'> {
+interface DrawnProps extends Pick<FigureProps, 'size' | 'room' | 'variant' | 'still'> {
   readonly script: Script;
   readonly index: number;
   readonly shot: Shot;
@@ -104,7 +104,6 @@ export function Drawn({ script, index, shot, ...rest }: DrawnProps) {
       <script.Drawn
         {...rest}
         instant={shot}
-        variant="study"
         show={show}
         ever={new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
         glide={glide === null || rest.still ? null : { ...glide, shown }}
@@ -172,6 +171,7 @@ export function Slide({ script, index, millis, isAlone }: SlideProps) {
           shot={shot}
           size={STAGE}
           room={isCentred ? { ...room, x: (STAGE.width - room.width) / 2 } : room}
+          variant="study"
           still={false}
         />
         <ol
