@@ -66,6 +66,7 @@ test('lines stay on one branch, outlast the document, and replay from the link',
 
 test('a line waits for the one before, which so cannot tell of its success', async ({ page }) => {
   await open(page, '#/s/playground?lang=en');
+  await expect(field(page)).toBeFocused();
   await type(page, 'kubectl create deployment web --image=nginx:broken');
   await type(page, 'kubectl rollout status deploy/web --timeout=5s');
   await type(page, 'kubectl rollout status deploy/web');

@@ -50,6 +50,16 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
     field.current?.focus();
     changeView(store, { consoleLine: null });
   }, [handed]);
+  // A console that opens by itself invites typing, and elsewhere each letter is a shortcut.
+  useEffect(() => {
+    const { view, run } = store.getState();
+    // A frame would take the keys from its host, a touch screen would raise its keyboard.
+    const isGuest = window.top !== window || view.role !== 'own';
+    if (view.consoleOpen !== null || isGuest || matchMedia('(pointer: coarse)').matches) return;
+    // Whoever is typing elsewhere, or has opened it by a deed, keeps the focus.
+    const kept = run?.input.actions.length ? 'body *' : 'input, textarea, dialog *';
+    if (!document.activeElement?.matches(kept)) field.current?.focus({ preventScroll: true });
+  }, [store]);
 
   /** Puts something in the place of the word before the caret. */
   function replaceWord(change: (word: string) => string): void {
