@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import discovery from '../../conformance/vectors/kubectl/discovery.json';
 import { typeLine } from '../../support/console';
 import { KubeCluster } from '../../support/kubeCluster';
 
@@ -120,6 +121,36 @@ it('warns where the model takes what it does not act on', () => {
   const { stdout, stderr } = withMap().run('create ingress web --rule=a.example/=web:80');
   expect(stdout).toBe('ingress.networking.k8s.io/web created\n');
   expect(stderr).toMatch(/^Warning: Orrery: /);
+});
+
+it('says why kube-system has no pods, and only there', () => {
+  const { run } = withMap();
+  expect(run('get po -n kube-system').stderr).toBe(
+    'Warning: Orrery: etcd, kube-apiserver, kube-scheduler and kube-controller-manager are part of this cluster, but have no mirror pods here; CoreDNS and kube-proxy are not modelled\nNo resources found in kube-system namespace.\n',
+  );
+  for (const line of ['get po', 'get deploy -n kube-system'])
+    expect(run(line).stderr).toMatch(/^No resources found/);
+  run('run own --image=nginx -n kube-system');
+  expect(run('get po -n kube-system').stderr).toBe('');
+});
+
+it('denies no kind that the recorded server has', () => {
+  const { run } = withMap();
+  const table = discovery.steps.find((step) => step.run === 'kubectl api-resources')?.stdout ?? '';
+  const rows = [...table.matchAll(/^([a-z]+) +(?:([a-z]+)\S* +)?(?:(\S+)\/)?v\d +\w+ +(\w+)$/gm)];
+  expect(rows).toHaveLength(table.trim().split('\n').length - 1);
+  const denied = rows
+    // These are only ever sent: there is nothing to get.
+    .filter(([, resource = '']) => !/^bindings$|reviews$/.test(resource))
+    .flatMap(([, resource, short, group, kind]) => [
+      group ? `${resource}.${group}` : resource,
+      short ?? kind,
+    ])
+    .filter((type) => run(`get ${type} none`).stderr.includes("doesn't have"));
+  expect(denied).toEqual([]);
+  for (const line of ['get cs', 'describe ComponentStatus', 'explain cs'])
+    expect(run(line).stderr).toContain('Orrery: the resource "componentstatuses" is not modelled');
+  expect(run('get cs.apps').stderr).toContain(`doesn't have a resource type "cs"`);
 });
 
 describe('the shell', () => {

@@ -20,11 +20,28 @@ export function remarked(
   // So kubectl looks for a kind whose group it does not find; `get` would ask for pages.
   if (info.verb === 'list' && request.path.endsWith('/customresourcedefinitions'))
     return warning(answer, `A few built-in kinds are not modelled yet; ${LISTED}`);
+  if (code === 200 && info.verb === 'list' && info.resource === 'pods' && info.group === '') {
+    const { items, rows } = body as { items?: unknown[]; rows?: unknown[] };
+    if (info.namespace === 'kube-system' && (items ?? rows)?.length === 0)
+      return warning(answer, withoutPods(kube));
+  }
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return answer;
   const gaps = unmodelledOf(body as KubeObject, kube); // a write is answered with its object
   const texts = gaps.map(({ message, remedy }) => `${message}; ${remedy}`);
   if (code === 201 && info.resource === 'horizontalpodautoscalers') texts.push(LOAD);
   return warning(answer, ...texts);
+}
+
+/** Not "they run": one may be stopped just now. */
+function withoutPods(kube: KubeSpec | null): string {
+  const { names = [], mirrorOn = [] } = kube?.controllers ?? {};
+  const parts = [
+    'etcd',
+    'kube-apiserver',
+    ...(kube?.scheduler.names.length ? ['kube-scheduler'] : []),
+    ...(names.length > 0 && mirrorOn.length === 0 ? ['kube-controller-manager'] : []),
+  ];
+  return `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)} are part of this cluster, but have no mirror pods here; CoreDNS and kube-proxy are not modelled`;
 }
 
 const LOAD =
@@ -49,6 +66,36 @@ const REAL_PATHS =
   /^\/(\.well-known\/openid-configuration$|openid\/v1\/jwks$|metrics\/slis$|debug\/(api_priority_and_fairness|pprof|flags)\b)/;
 const LISTED = 'kubectl api-resources lists the kinds that are';
 
+/** The kinds among `REAL` that discovery leaves out: group, resource, its other names. */
+const UNLISTED = [
+  ['', 'componentstatuses', 'componentstatus', 'cs'],
+  ['', 'podtemplates', 'podtemplate'],
+  ['certificates.k8s.io', 'certificatesigningrequests', 'certificatesigningrequest', 'csr'],
+  ['events.k8s.io', 'events', 'event', 'ev'],
+  ['networking.k8s.io', 'ipaddresses', 'ipaddress', 'ip'],
+  ['networking.k8s.io', 'servicecidrs', 'servicecidr'],
+  ['resource.k8s.io', 'deviceclasses', 'deviceclass'],
+  ['resource.k8s.io', 'resourceclaims', 'resourceclaim'],
+  ['resource.k8s.io', 'resourceclaimtemplates', 'resourceclaimtemplate'],
+  ['resource.k8s.io', 'resourceslices', 'resourceslice'],
+  ['storage.k8s.io', 'csistoragecapacities', 'csistoragecapacity'],
+  ['storage.k8s.io', 'volumeattributesclasses', 'volumeattributesclass', 'vac'],
+] as const;
+
+/** For a type that discovery has not found (`cs`, `csr.v1.certificates.k8s.io`); undefined = a real server lacks it too. */
+export function unmodelledType(written: string): string | undefined {
+  const [type = '', ...rest] = written.toLowerCase().split('.');
+  const within = rest.join('.').replace(/^v1\./, '');
+  const found = UNLISTED.find(
+    ([group, ...names]) => names.some((name) => name === type) && [group, ''].includes(within),
+  );
+  return found && notYet(within === '' ? found[1] : `${found[1]}.${within}`, LISTED);
+}
+
+function notYet(resource: string, why: string): string {
+  return `Orrery: the resource "${resource}" is not modelled yet; ${why}`;
+}
+
 function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   const { group, resource, subresource, verb } = info;
   if (REAL_PATHS.test(info.path))
@@ -69,8 +116,7 @@ function unserved(info: RequestInfo, answer: ApiResponse): ApiResponse {
   const why = resource === 'pods' ? 'no program really runs in a container' : LISTED;
   // `describe` and `drain` read other kinds on the side, and go on only if these are not found.
   const isRead = subresource === '' && ['get', 'list', 'watch'].includes(verb);
-  const message = `Orrery: the resource "${what}" is not modelled yet; ${why}`;
-  return failed(answer, isRead ? 404 : 501, message);
+  return failed(answer, isRead ? 404 : 501, notYet(what, why));
 }
 
 function failed(answer: ApiResponse, code: 404 | 501, message: string): ApiResponse {

@@ -20,6 +20,7 @@ import {
   terminalOf,
   wellFormed,
 } from './program';
+import { unmodelledType } from './remarks';
 
 /** Which objects a command is about (cli-runtime, resource.Builder), and how it prints one (PrintFlags). */
 
@@ -33,7 +34,13 @@ export function* kindCalled(shell: Shell, written: string): Program<Kind> {
       ? isCalled(written)(kind)
       : isCalled(type)(kind) && kind.apiVersion === `${group}${group && '/'}${version}`,
   );
-  return found ?? fatal(`the server doesn't have a resource type "${written.split('.')[0]}"`);
+  return (
+    found ??
+    fatal(
+      unmodelledType(written) ??
+        `the server doesn't have a resource type "${written.split('.')[0]}"`,
+    )
+  );
 }
 
 const UNKNOWN = 'the server has asked for the client to provide credentials';

@@ -14,6 +14,7 @@ import {
   type Program,
   type Shell,
 } from './program';
+import { unmodelledType } from './remarks';
 import { kindCalled, OUTPUT_FLAGS, pathTo, tabulated } from './resources';
 
 /** Commands that tell of the cluster as a whole: its events, what it serves, and how it is reached. */
@@ -224,7 +225,8 @@ function* explain(shell: Shell): Program {
   const served = inGroup.length > 0 ? inGroup : called;
   const path = behind.slice(inGroup[0]?.group.split('.').length ?? 0);
   if (served[0] === undefined) {
-    shell.err(`the server doesn't have a resource type "${type}"\n`);
+    const why = unmodelledType(type) ?? `the server doesn't have a resource type "${type}"`;
+    shell.err(`${why}\n`);
     return shell.exit(1);
   }
   const apiVersion = shell.text('api-version', served[0].apiVersion);
