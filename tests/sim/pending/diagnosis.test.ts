@@ -11,7 +11,12 @@ import { type Dump, finished } from '../../../src/components/scheduler/pending/d
 import { POD_COMES, scenarioOf } from '../../../src/components/scheduler/pending/dumpScenario';
 import { applied, kubectl } from '../../../src/components/scheduler/pending/edits';
 import { EXAMPLE_LINE, exampleDump } from '../../../src/components/scheduler/pending/exampleDump';
-import { sayChange, sayRemedy } from '../../../src/components/scheduler/pending/pendingWords';
+import {
+  sayChange,
+  sayDiagnosis,
+  sayNotes,
+  sayRemedy,
+} from '../../../src/components/scheduler/pending/pendingWords';
 import { replicasOf } from '../../../src/components/scheduler/pending/remedies';
 import { reviewOf } from '../../../src/components/scheduler/review';
 import { KubeCluster, web } from '../../support/kubeCluster';
@@ -168,6 +173,33 @@ describe('the smallest change', () => {
     const spec = { containers: [asking('a', 4), asking('b', 1)], initContainers: [asking('c', 6)] };
     const [change] = mended([node('n1'), pod('web', '1', spec)]).remedies[0]?.[0]?.changes ?? [];
     expect(change?.edits.map(({ from, to }) => `${from}→${to}`)).toEqual(['4→3', '6→4']);
+  });
+
+  test('names the init container that decides the amount, and no other', () => {
+    const init = (name: string, cpu: string, more = {}) => ({
+      name,
+      image: 'a',
+      resources: { requests: { cpu } },
+      ...more,
+    });
+    const said = (cpu: string, initContainers: unknown[], lang: 'en' | 'ko' = 'en') => {
+      const found = ask([
+        node('n1'),
+        pod('old', '2500m', { nodeName: 'n1' }),
+        pod('web', cpu, { initContainers }),
+      ]);
+      return [sayDiagnosis(found, null, lang)[1], ...sayNotes(found, lang)].join('\n');
+    };
+    const two = [init('wait', '1200m'), init('migrate', '2')];
+    expect(said('1', two)).toContain(
+      'On n1 it lacks 500m CPU for its init container “migrate”.\nThe pod requests 2 CPU while its init container “migrate” runs, and 1 afterwards.',
+    );
+    expect(said('1', two, 'ko')).toMatch(/migrate 때문에.*\n.*migrate/);
+    expect(said('1', [init('huge', '9')])).toContain('9 CPU while its init container “huge”');
+    expect(said('2', two)).not.toContain('init container');
+    expect(said('1', [init('side', '1', { restartPolicy: 'Always' })])).not.toContain(
+      'init container',
+    );
   });
 
   test('widens the nearest term, and tolerates no dead node', () => {

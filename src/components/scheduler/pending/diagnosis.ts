@@ -8,13 +8,14 @@ import {
   type StorageClass,
 } from '../../../kube/storage';
 import { parseTime } from '../../../kube/time';
-import type { Node, Pod } from '../../../kube/types';
+import type { Container, Node, Pod } from '../../../kube/types';
 import { nearest } from '../../suggest';
 import { reviewOf, snapshotFrom } from '../review';
 import { DEFAULT_SCHEDULER, schedulerNameOf } from '../schedulerConfig';
 import { findFeasibleNodes } from '../sim/algorithm';
 import { textOf } from '../sim/fitError';
 import { priorityOf } from '../sim/nodeCache';
+import { requestsOf } from '../sim/podRequests';
 import { profileOf } from '../sim/profile';
 import type { Review, Snapshot } from '../types';
 import { type Cause, causeOf, few, glance } from './commonCause';
@@ -487,4 +488,19 @@ export function listPods(dump: Dump): readonly Listed[] {
         : Number(state !== 'unschedulable' && state !== 'refused' && state !== 'unseen')
       : 3;
   return listed.sort((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * The init container that decides what the pod requests of a resource, with that request and what it would be
+ * without init containers (millicores, bytes or pieces); null = none does. A sidecar counts as a container.
+ */
+export function decidingInit(pod: Pod, resource: string) {
+  const all = pod.spec.initContainers ?? [];
+  const withOnly = (kept?: Container) => {
+    const initContainers = all.filter((one) => one === kept || one.restartPolicy === 'Always');
+    return requestsOf({ ...pod, spec: { ...pod.spec, initContainers } }).requests[resource] ?? 0;
+  };
+  const [request, running] = [requestsOf(pod).requests[resource] ?? 0, withOnly()];
+  const init = request > running ? all.find((one) => withOnly(one) === request) : undefined;
+  return init ? { name: init.name, request, running } : null;
 }

@@ -2,7 +2,7 @@ import { keyOf } from '../../../kube/api';
 import type { Values } from '../../explanation';
 import { printAmount } from '../refusalWords';
 import type { Cause } from './commonCause';
-import type { Diagnosis, Gap } from './diagnosis';
+import { type Diagnosis, decidingInit, type Gap } from './diagnosis';
 import { type Between, type FailedLine, type LineFragment, recognise } from './failedLine';
 import { type Hurdle, meaningOf, REASONS } from './knownReasons';
 import type { Change } from './menders';
@@ -73,8 +73,10 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
     ];
   if (second !== undefined && !found.ownNode)
     return [none, words.several(best.node, best.changes.length)];
-  if (first?.type === 'less' && second === undefined)
-    return [none, words.missing(best.node, printed(first))];
+  if (first?.type === 'less' && second === undefined) {
+    const init = decidingInit(review.pod, String(first.values.resource));
+    return [none, words.missing(best.node, printed(first), init?.name)];
+  }
   const change = words.one(best.node, sayRemedy(best, lang));
   const namesCause = first && ['uncordon', 'tolerate', 'recover', 'label'].includes(first.type);
   return [none, namesCause ? change : `${titleOf(refusals[0]?.reasons[0])}. ${change}`];
@@ -165,7 +167,20 @@ export function sayNotes(
 ): string[] {
   const words = answerTexts[lang];
   const { refused, preemption } = review;
+  const lacking = review.nodes
+    .flatMap(({ refusals }) => refusals.filter(({ plugin }) => plugin === 'NodeResourcesFit'))
+    .flatMap(({ operands }) => operands.map(({ resource }) => String(resource)));
   return [
+    ...[...new Set(state === 'unschedulable' ? lacking : [])].flatMap((resource) => {
+      const init = decidingInit(review.pod, resource);
+      if (init === null) return [];
+      return words.byInit({
+        name: init.name,
+        resource: resource === 'cpu' ? 'CPU' : resource,
+        request: printAmount(resource, init.request),
+        running: printAmount(resource, init.running),
+      });
+    }),
     ...(state === 'starting' ? [words.kubelet] : []),
     ...(isUnseen && state !== 'fits' && state !== 'unseen'
       ? [`${words.mayBeNew} ${words.lease}`]
@@ -280,7 +295,8 @@ const changes = (table: Pairs<Change['type']>) => table;
 // biome-ignore format: a table, one line for each sentence
 const en = {
   none: (v: Values): string => (v.nodes === 1 ? `${v.pod} does not fit on the only node.` : `${v.pod} fits on none of ${v.nodes} nodes.`),
-  missing: (node: string, v: Values) => `On ${node} it lacks ${v.less} ${v.resource}.`,
+  missing: (node: string, v: Values, init?: string) => `On ${node} it lacks ${v.less} ${v.resource}${init ? ` for its init container “${init}”` : ''}.`,
+  byInit: (v: Values) => `The pod requests ${v.request} ${v.resource} while its init container “${v.name}” runs, and ${v.running} afterwards. The scheduler counts the larger amount.`,
   one: (node: string, change: string) => `For ${node}, ${change}.`,
   several: (node: string, count: number) => `The nearest, ${node}, needs ${count} changes.`,
   daemon: (pod: string, node: string) => `${pod} is a DaemonSet's pod for ${node}.`,
@@ -407,7 +423,8 @@ const en = {
 // biome-ignore format: a table, one line for each sentence
 const ko: typeof en = {
   none: (v) => `${v.pod} 파드는 노드 ${v.nodes}개 어디에도 맞지 않아요.`,
-  missing: (node, v) => `${node}에는 ${v.resource} ${v.less}만큼 모자라요.`,
+  missing: (node, v, init) => `${init ? `초기화 컨테이너 ${init} 때문에 ` : ''}${node}에는 ${v.resource} ${v.less}만큼 모자라요.`,
+  byInit: (v) => `파드의 ${v.resource} 요청량은 초기화 컨테이너(${v.name})가 실행되는 동안 ${v.request}, 그 뒤에는 ${v.running}만큼이에요. 스케줄러는 둘 중 큰 쪽으로 계산해요.`,
   one: (node, change) => `${node}에 두려면: ${change}.`,
   several: (node, count) => `가장 가까운 ${node}도 ${count}가지를 바꿔야 해요.`,
   daemon: (pod, node) => `${pod} 파드는 ${node} 노드용 데몬셋 파드예요.`,
