@@ -95,7 +95,7 @@ lesson:
         ko: 파드 `job`은 되도록 SSD를 원하고, 두 노드에 다 들어가요.
         when: { moment: come }
       - en: That wish gives node-1 points, so the fuller node wins.
-        ko: 그 바람이 node-1에 점수를 줘서 더 찬 노드가 이겨요.
+        ko: 그 바람이 node-1에 점수를 줘서 자리가 적어도 이겨요.
         when: { moment: won }
     noteRef: S4
   - from: { moment: deploy }
@@ -127,7 +127,7 @@ lesson:
           if: { path: pods.scheduled, equals: 4 }
           because:
             en: For `must`, node-2 is not feasible.
-            ko: "`must`에게 node-2는 피지블 노드가 아니에요."
+            ko: "`must`는 node-2에 들어갈 수 없어요."
         - text: { en: Neither, ko: 둘 다 안 돼요 }
           if: { path: pods.scheduled, equals: 2 }
           because:

@@ -101,8 +101,8 @@ lesson:
     clauses:
       - en: "This point is etcd with strict reads. Further right is slower."
         ko: "이 점이 엄격한 읽기의 etcd예요. 오른쪽일수록 느려요."
-      - en: "It is the usual wait of all five machines’ readers, and three are near the leader."
-        ko: "다섯 대 모두에서 읽을 때의 보통 값이고, 셋은 리더 가까이에 있어요."
+      - en: "It shows the typical reader, not the far one: most are near the leader."
+        ko: "멀리서 읽는 쪽이 아니라 보통의 값이에요. 대부분은 리더 가까이에 있어요."
     noteRef: E4
   - stop: 5902ms
     clauses:
@@ -164,8 +164,8 @@ lesson:
     answers: true
     show: [plane, strict]
     clauses:
-      - en: The nearest majority is far now, so the point goes right.
-        ko: 가장 가까운 과반수가 멀어져서 점이 오른쪽으로 가요.
+      - en: The leader now has to ask a far majority, on top of the way to it. The point goes right.
+        ko: 리더까지 간 뒤에 리더가 먼 과반수에 또 물어야 해서 점이 오른쪽으로 가요.
         when: 11900ms
       - en: Cut again, it is about as high as before.
         ko: 다시 끊어도 높이는 거의 그대로예요.

@@ -89,7 +89,7 @@ lesson:
     clauses:
       - en: The worker takes the name.
         ko: 워커가 이름을 꺼내요.
-      - en: "It compares pods wanted with pods there: it reconciles."
+      - en: "In one look it compares pods wanted with pods there: it reconciles."
         ko: 원하는 파드 수와 있는 수를 보고 맞춰요. 이것이 조정이에요.
         when: 17150ms
     noteRef: C6

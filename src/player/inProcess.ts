@@ -7,9 +7,10 @@ import type { EventPace } from './eventPace';
 import type { HeadStart } from './headStart';
 import type { Inquiry } from './inquiry';
 import { PENDING } from './lesson';
+import { nextTask } from './nextTask';
 import { type Cursor, OpenRun } from './openRun';
 import { changes } from './patch';
-import { nextTask, type Place, Runs } from './runs';
+import { type Place, Runs } from './runs';
 import type {
   Frame,
   Listener,

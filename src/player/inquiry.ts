@@ -20,7 +20,8 @@ import type { Body, SimEvent } from '../kernel/types';
 import { chainOf } from './causality';
 import type { History } from './history';
 import { answerOf } from './lesson';
-import { nextTask, type Place } from './runs';
+import { nextTask } from './nextTask';
+import type { Place } from './runs';
 import { sceneOf, sceneryOf } from './scene';
 import type { Arrived, Elsewhere, Queries } from './types';
 

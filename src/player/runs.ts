@@ -118,15 +118,3 @@ export interface Place extends Moment {
 
 /** The run of a ready-made branch by its letter; null = the branch on the stage. */
 export type BranchOf = (letter: string | undefined) => History | null;
-
-/** Lets everybody else have a turn: messages, timers, drawing. Timers would wait four milliseconds each. */
-export function nextTask(): Promise<void> {
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve();
-    };
-    port2.postMessage(null);
-  });
-}

@@ -6,7 +6,8 @@ import type { WatchResponseBody } from '../components/etcd/kv/types';
 import type { KubectlBody, KubectlState, Said } from '../components/kubectl/types';
 import type { SimEvent } from '../kernel/types';
 import type { History } from './history';
-import { nextTask, type Place } from './runs';
+import { nextTask } from './nextTask';
+import type { Place } from './runs';
 import type { Queries, Tool, Typed } from './types';
 
 /** What the console shows of a run. Nothing of it is kept in the world for the console's sake: it is read from the trace. */

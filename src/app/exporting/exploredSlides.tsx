@@ -1,5 +1,6 @@
 import { createRef } from 'react';
 import { flushSync } from 'react-dom';
+import { nextTask } from '../../player/nextTask';
 import { advance } from '../../player/pace';
 import { createPlayer } from '../../player/workerPlayer';
 import { visibleTimes } from '../../store/shownRun';
@@ -11,7 +12,7 @@ import { createSession, type Session } from '../playback/session';
 import { Panels } from '../stage/Panels';
 import { frames, type Rows, rowsOfTable } from './sheetRows';
 import { type Still, stillOf } from './stillPicture';
-import { breath, type Job, openStudio, type Reel, SLIDE } from './studio';
+import { type Job, openStudio, type Reel, SLIDE } from './studio';
 
 /** Explore's panels once more, in a store of their own. */
 
@@ -60,8 +61,8 @@ async function staged(page: Orrery, store: Store, session: Session, { signal }: 
       asked.clear();
       await Promise.allSettled(waiting);
       // One task for React to draw the answer, one for what it then asks.
-      await breath();
-      await breath();
+      await nextTask();
+      await nextTask();
       signal.throwIfAborted();
     } while (asked.size > 0);
   }

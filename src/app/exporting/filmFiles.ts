@@ -6,8 +6,9 @@ import {
   Output,
   WebMOutputFormat,
 } from 'mediabunny';
+import { nextTask } from '../../player/nextTask';
 import { imageOf, lettered } from './stillPicture';
-import { breath, GIF, type Job, type Reel, SLIDE, WEBM } from './studio';
+import { GIF, type Job, type Reel, SLIDE, WEBM } from './studio';
 
 /** A reel as a file, frame by frame: a slow computer takes longer and makes the same film. */
 
@@ -35,7 +36,7 @@ async function* painted(
       pen.drawImage(image, 0, 0, pen.canvas.width, pen.canvas.height);
       shown = still.svg;
     }
-    await breath();
+    await nextTask();
     job.signal.throwIfAborted();
     yield frame;
     frame += 1;

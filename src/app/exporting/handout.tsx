@@ -1,3 +1,4 @@
+import { nextTask } from '../../player/nextTask';
 import { chooseFrom } from '../../ui/narration';
 import { texts as lessonTexts } from '../lesson/lessonTexts';
 import { stillsOf } from '../lesson/screening';
@@ -8,7 +9,7 @@ import looks from './handout.css?inline';
 import { type Asked, Drawn, type Script } from './lessonSlides';
 import { escaped, tag } from './stillBoxes';
 import { marksOf, typefaces } from './stillPicture';
-import { breath, type Job, openStudio } from './studio';
+import { type Job, openStudio } from './studio';
 import { texts } from './texts';
 
 /**
@@ -105,7 +106,7 @@ async function drawAll(script: Script, job: Job) {
       done += 1;
       job.tell(done, all);
       if (shot.told === told && !shot.isOver) continue;
-      await breath();
+      await nextTask();
       const drawn = await marksOf(
         draw(
           <div className="slide">

@@ -54,15 +54,3 @@ export function openStudio(signal: AbortSignal, lang: Lang, isPaper = false) {
     return place.firstElementChild as HTMLElement;
   };
 }
-
-/** Lets the page answer. Timers and frames would crawl or stop in a hidden tab. */
-export function breath(): Promise<void> {
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve();
-    };
-    port2.postMessage(null);
-  });
-}

@@ -1,4 +1,5 @@
 import type { ChainView } from '../../components/contract';
+import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import { nameOfSelection } from '../../store/selection';
 import type { Store } from '../../store/store';
@@ -117,17 +118,6 @@ export function createTestHooks({ store, session, address, startOver }: Hooked):
     },
     settled,
   };
-}
-
-function nextTask(): Promise<void> {
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve();
-    };
-    port2.postMessage(null);
-  });
 }
 
 function firstPage(store: Store): Promise<void> {

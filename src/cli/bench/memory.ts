@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { boundsUpTo } from '../../player/bounds';
 import { InProcessPlayer } from '../../player/inProcess';
-import { nextTask } from '../../player/runs';
+import { nextTask } from '../../player/nextTask';
 import type { RunView } from '../../player/types';
 import { Receiver, Sender } from '../../player/wire';
 import { readDocument } from '../../scenario/read';
