@@ -19,7 +19,7 @@ import { Runs } from '../../src/player/runs';
 import { sceneryOf } from '../../src/player/scene';
 import { marksOf, NARROW, WIDE } from '../../src/ui/Sheets';
 import { partsFor } from '../support/parts';
-import { SEEDS, SHIPPED, told } from './shipped';
+import { KUBE_SEEDS, SHIPPED, told } from './shipped';
 
 /** Lessons on figures of sheets: their pictures say what their words do, after the task as well. */
 
@@ -76,7 +76,7 @@ function taskOf(id: string, deed = 0): (seconds: number) => string {
   return (seconds) => pictureAt(history, (at ?? 0) + seconds * 1_000_000);
 }
 
-test.each(SEEDS)('two-writers shows two versions and both changes, seed %i', (seed) => {
+test.each(KUBE_SEEDS)('two-writers shows two versions and both changes, seed %i', (seed) => {
   const [read = '', , asked, refused, , both] = picturesOf('two-writers', seed);
   expect(new Set(read.match(/resourceVersion \d+/g)).size).toBe(1);
   expect(asked).not.toMatch(/≠|refused/);
@@ -88,7 +88,7 @@ test('two-writers loses Bob’s change to a copy without a version', () => {
   expect(taskOf('two-writers')(7)).toMatch(/Bob’s copy .* then lost .* replicas 3 image shop:2$/);
 });
 
-test.each(SEEDS)('zero-of-three keeps the reason until one has guessed, seed %i', (seed) => {
+test.each(KUBE_SEEDS)('zero-of-three keeps the reason until one has guessed, seed %i', (seed) => {
   const [, , asked, refused, , mended] = picturesOf('zero-of-three', seed);
   expect(asked).toMatch(/0\/3 .* from 0 to 3 ReplicaSet \S+ \? Pods \? Nodes \?$/);
   expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx no pod/);
@@ -102,26 +102,29 @@ test('zero-of-three waits for the next try when the quota has gone', () => {
   expect(after(17)).toContain('3/3 CPU, memory: not stated');
 });
 
-test.each(SEEDS)('work-queue shows one key for five changes, then the ladder, seed %i', (seed) => {
-  const [waits, taken, asked, once, again, looked, failed, thrice, back] = picturesOf(
-    'work-queue',
-    seed,
-  );
-  expect(waits).toMatch(/Worker web( wants|:) 3 pods web blog$/);
-  expect(taken).toMatch(/empty Worker 1 missing 3 wanted 2 there web$/);
-  expect(asked).toMatch(
-    /queue \? Worker 1 missing 3 wanted 2 there (web( wants|:) \d pods ){5}web$/,
-  );
-  expect(once).toMatch(/8 pods web 5 changes, 1 entry web$/);
-  expect(again).toMatch(/empty Worker 5 missing 8 wanted 3 there web$/);
-  expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
-  expect(looked).not.toMatch(/web( wants|:)/);
-  expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
-  expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);
-  expect(back).toMatch(/API server \+1 pod .* blog$/);
-});
+test.each(KUBE_SEEDS)(
+  'work-queue shows one key for five changes, then the ladder, seed %i',
+  (seed) => {
+    const [waits, taken, asked, once, again, looked, failed, thrice, back] = picturesOf(
+      'work-queue',
+      seed,
+    );
+    expect(waits).toMatch(/Worker web( wants|:) 3 pods web blog$/);
+    expect(taken).toMatch(/empty Worker 1 missing 3 wanted 2 there web$/);
+    expect(asked).toMatch(
+      /queue \? Worker 1 missing 3 wanted 2 there (web( wants|:) \d pods ){5}web$/,
+    );
+    expect(once).toMatch(/8 pods web 5 changes, 1 entry web$/);
+    expect(again).toMatch(/empty Worker 5 missing 8 wanted 3 there web$/);
+    expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
+    expect(looked).not.toMatch(/web( wants|:)/);
+    expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
+    expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);
+    expect(back).toMatch(/API server \+1 pod .* blog$/);
+  },
+);
 
-test.each(SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
+test.each(KUBE_SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
   const [, both, asked, taken, , options] = picturesOf('one-binary', seed);
   expect(both).toMatch(/Copy 1 works .* Copy 2 stands by .* Lease: Copy 1 15 s left/);
   expect(asked).toMatch(/Copy 1 stopped .* Lease: Copy 1 +(\S+ Running ){2}missing$/);
@@ -147,7 +150,7 @@ test('stateful gives no answer away, and has the old disk under each new pod but
   expect([back, grown, lost].map((one) => one.split('new, empty').length - 1)).toEqual([0, 0, 1]);
 });
 
-test.each(SEEDS)(
+test.each(KUBE_SEEDS)(
   'node-dies shows neither wait before the guess, nor db-0’s fate, seed %i',
   (seed) => {
     const [, asked, noticed, tainted, , replaced, again, stuck, freed] = picturesOf(
@@ -180,23 +183,28 @@ test('node-dies draws each new pod under the node that it is on', () => {
   expect(downwards.join(', ')).toBe('node-1, new pod on node-1, node-2, node-3, new pod on node-3');
 });
 
-test.each(SEEDS)('quiet-controllers shows the silent API only after the guess, seed %i', (seed) => {
-  const [made, picked, listed, ready, asked, silent, behind, said, gone] = picturesOf(
-    'quiet-controllers',
-    seed,
-  );
-  expect(made).toMatch(/team Active Service account default/);
-  expect(picked).toMatch(
-    /web-1 app=web ready web-2 app=web not ready db app=db not chosen Service/,
-  );
-  expect(listed).toMatch(/Endpoints [\d.]+ ready [\d.]+ not ready kept/);
-  expect(ready).toMatch(/Endpoints ([\d.]+ ready ){2}kept/);
-  expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
-  expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no answer 40/);
-  expect(behind).toContain('metrics-server no endpoints');
-  expect(said).toMatch(/Discovery failed for some groups, 1 failing: .* metrics.k8s.io\/v1beta1$/);
-  expect(gone).toMatch(/APIs nothing left gone$/);
-});
+test.each(KUBE_SEEDS)(
+  'quiet-controllers shows the silent API only after the guess, seed %i',
+  (seed) => {
+    const [made, picked, listed, ready, asked, silent, behind, said, gone] = picturesOf(
+      'quiet-controllers',
+      seed,
+    );
+    expect(made).toMatch(/team Active Service account default/);
+    expect(picked).toMatch(
+      /web-1 app=web ready web-2 app=web not ready db app=db not chosen Service/,
+    );
+    expect(listed).toMatch(/Endpoints [\d.]+ ready [\d.]+ not ready kept/);
+    expect(ready).toMatch(/Endpoints ([\d.]+ ready ){2}kept/);
+    expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
+    expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no answer 40/);
+    expect(behind).toContain('metrics-server no endpoints');
+    expect(said).toMatch(
+      /Discovery failed for some groups, 1 failing: .* metrics.k8s.io\/v1beta1$/,
+    );
+    expect(gone).toMatch(/APIs nothing left gone$/);
+  },
+);
 
 test('quiet-controllers lets the namespace go by the time that its second button says so', () => {
   const scenario = lesson('quiet-controllers');
@@ -261,7 +269,7 @@ test('jobs shows doubled waits, and one Job for the night only after the guess',
   expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
 });
 
-test.each(SEEDS)('cloud keeps node-3 until one has guessed, seed %i', (seed) => {
+test.each(KUBE_SEEDS)('cloud keeps node-3 until one has guessed, seed %i', (seed) => {
   const [, , routed, balanced, , found, asked, deleted, back] = picturesOf('cloud', seed);
   expect(routed).toMatch(/node-2 10.244.1.0\/24 route controller CreateRoute node-2 ok$/);
   expect(balanced).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
@@ -278,7 +286,7 @@ test('cloud misses a deleted machine only after the grace period, and believes n
   expect(taskOf('cloud', 1)(5)).toMatch(/denied .* node-3 ! .* the account may not/);
 });
 
-test.each(SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
+test.each(KUBE_SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
   const [, asked, stopped, taken, sent, doubted, truth, healed] = picturesOf('bad-tuesday', seed);
   expect(asked).toMatch(/^zone a cut off etcd leads API (server )?serves manager works /);
   expect(asked).not.toMatch(/Changes|no leader|unheard/);

@@ -25,6 +25,8 @@ export const OLDER = scenariosIn('tests/scenario/older');
 
 /** The seeds that must stay good, beside each scenario's own. */
 export const SEEDS = [1, 7, 42];
+/** For a test of one lesson with Kubernetes: every day the seed that they have themselves. */
+export const KUBE_SEEDS = process.env.ORRERY_FULL === '1' ? SEEDS : [42];
 /** Runs of a laboratory or of Kubernetes are long: every day their own seed is run, all by `npm run test:full`. */
 export function seedsOf({ seed, cluster }: Scenario): number[] {
   const isLong = cluster.lab !== null || cluster.kube !== null;
