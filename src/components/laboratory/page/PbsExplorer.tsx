@@ -4,6 +4,7 @@ import { select } from 'd3-selection';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useState } from 'react';
 import { Drawing } from '../../../ui/Drawing';
+import { drawRules } from './drawPlane';
 import type {
   CurveInput,
   CurveMarks,
@@ -275,16 +276,7 @@ function drawGround(root: Layer, marks: CurveMarks): void {
     .data(shaded ? ['hatch'] : [])
     .join('rect')
     .call(attrs, { class: 'hatch', x: left, y: top, width: right - left, height: bottom - top });
-  root
-    .selectAll<SVGPathElement, string>('path')
-    .data([
-      [
-        ...xTicks.map(({ at }) => `M${at} ${top}V${bottom}`),
-        ...yTicks.map(({ at }) => `M${left} ${at}H${right}`),
-      ].join(''),
-    ])
-    .join('path')
-    .call(attrs, { d: (path) => path });
+  drawRules(root, marks);
   const words = (name: string, ticks: readonly Tick[]) =>
     root
       .selectAll<SVGTextElement, Tick>(`text.${name}`)

@@ -12,7 +12,11 @@ export function drawPlane(svg: SVGSVGElement, marks: PlaneMarks): void {
   drawPoints(layer(root, 'points'), marks.points);
 }
 
-function drawGrid(root: Layer, { plot, xTicks, yTicks, xTitle }: PlaneMarks): void {
+type Ruled = Pick<PlaneMarks, 'plot'> &
+  Record<'xTicks' | 'yTicks', readonly { readonly at: number }[]>;
+
+/** A line across the plot at each tick. */
+export function drawRules(root: Layer, { plot, xTicks, yTicks }: Ruled): void {
   const { left, right, top, bottom } = plot;
   root
     .selectAll<SVGPathElement, string>('path')
@@ -24,6 +28,12 @@ function drawGrid(root: Layer, { plot, xTicks, yTicks, xTitle }: PlaneMarks): vo
     ])
     .join('path')
     .call(attrs, { d: (path) => path });
+}
+
+function drawGrid(root: Layer, marks: PlaneMarks): void {
+  const { plot, xTicks, yTicks, xTitle } = marks;
+  const { left, right, bottom } = plot;
+  drawRules(root, marks);
   drawWords(
     root,
     'x',
