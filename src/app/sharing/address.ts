@@ -194,11 +194,14 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
     const state = store.getState();
     const name = momentName(state);
     if (name === null || name === settledName) return;
+    const [ticket, stood] = [read, bar.location.hash];
     // A run that is left meanwhile, or breaks, proves nothing any more.
     const link = await provenLink().catch(() => null);
     if (link === null) return;
     const hash = await formatLink(link);
     if (momentName(store.getState()) !== name) return;
+    // Nor may it take the place of a link that was followed meanwhile.
+    if (ticket !== read || stood !== bar.location.hash) return;
     settledName = name;
     written = hash;
     // A frame shares its history with the page around it.
