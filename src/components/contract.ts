@@ -71,6 +71,8 @@ export interface TimelineView {
   readonly start: number;
   readonly end: number;
   readonly events: readonly EventView[];
+  /** Of a long and eventful run, the time around the cursor; elsewhere only some landmarks are told. Absent = all of it. */
+  readonly detailed?: { readonly from: Micros; readonly to: Micros };
   /** Ascending by `from`; bands of the same lane never overlap; two leaders at once need two lanes. */
   readonly bands: readonly BandView[];
   /** Cuts and heals, for the ground of the bands. */
@@ -430,10 +432,16 @@ export interface Past {
   readonly input: { readonly scenario: { readonly id: string }; readonly seed: number };
   readonly watched: Watched;
   readonly isComplete: boolean;
+  /** It is too long to be held, and computes again what it is asked for. */
+  readonly isLong: boolean;
   /** How the statecharts of its processes came to where they are; null = no component listens to them. */
   readonly transitions: Transitions | null;
   event(id: EventId): SimEvent | undefined;
-  all(): Iterable<SimEvent>;
+  /**
+   * The same for `runIndex`, which reads a run from its start. Where a long run has forgotten events, it ends behind
+   * what was looked at, and throws now and then, to be asked again when others have had a turn.
+   */
+  inTurn(id: EventId): SimEvent | undefined;
   /** The world after `step` events. */
   worldAt(step: number): ClusterWorld;
   /** Runs the event behind `step` again, for whoever listens to how it happens. */

@@ -1,26 +1,52 @@
 import type { Note, SimEvent } from '../kernel/types';
-import type { ChartView, Past } from './contract';
+import type { ChartView, Moment, Past } from './contract';
 
 /** Finds the newest event that tells something about somebody, without walking through the whole run. */
 
 /**
  * An index of a run's events, each added once. It catches up whenever it is asked for: a run grows, and one that is
- * followed does so even after it was complete.
+ * followed does so even after it was complete. It has at least the events before any moment that is asked about.
  */
 export function runIndex<I>(
   empty: () => I,
   add: (index: I, event: SimEvent) => void,
-): (history: Pick<Past, 'event'>) => I {
+): (history: Read) => I {
   const known = new WeakMap<object, { readonly index: I; length: number }>();
-  return (history) => {
+  const keptOf = (history: Read) => {
     const kept = known.get(history) ?? { index: empty(), length: 0 };
     known.set(history, kept);
-    for (; ; kept.length += 1) {
-      const event = history.event(kept.length);
-      if (event === undefined) return kept.index;
-      add(kept.index, event);
-    }
+    return kept;
   };
+  const follow: Follower = (history, event) => {
+    const kept = keptOf(history);
+    if (kept.length !== event.id) return;
+    add(kept.index, event);
+    kept.length += 1;
+  };
+  return (history) => {
+    const kept = keptOf(history);
+    inUse.add(follow);
+    for (let event = history.inTurn(kept.length); event; event = history.inTurn(kept.length))
+      if (history.isLong) for (const one of inUse) one(history, event);
+      else follow(history, event);
+    return kept.index;
+  };
+}
+
+type Read = Pick<Past, 'inTurn' | 'isLong'>;
+type Follower = (history: Read, event: SimEvent) => void;
+
+/** Indexes that were ever asked for. To read a long run is to compute it again, so they do that together. */
+const inUse = new Set<Follower>();
+
+/** The events of a rare kind before a moment, ascending. */
+export function eventsThat(isOne: (event: SimEvent) => boolean) {
+  const allIn = runIndex(
+    (): SimEvent[] => [],
+    (all, event) => isOne(event) && all.push(event),
+  );
+  return ({ history, step }: Pick<Moment, 'history' | 'step'>) =>
+    allIn(history).filter(({ id }) => id < step);
 }
 
 /** Ids of events by what their notes say and about whom, ascending. */

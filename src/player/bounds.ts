@@ -15,6 +15,10 @@ export interface Bounds {
   readonly eventsPerRun: number;
   /** Memory of a run by `bytesOf`, which says the same everywhere: a run ends at the same event on every machine. */
   readonly bytesPerRun: number;
+  /** A run of more than an hour that would take more than this is long: it forgets what is far from the cursor … */
+  readonly bytesWhole: number;
+  /** … but for so much. */
+  readonly bytesHeld: number;
   /** The same for a run that would never come to its end, because so much happens in so little time. */
   readonly eventsOfDenseRun: number;
   /** Timers of one entity: whoever waits for so many things at once is only ever falling behind. */
@@ -25,6 +29,8 @@ export const BOUNDS: Bounds = {
   eventsPerInstant: 10_000,
   eventsPerRun: 2_000_000,
   bytesPerRun: 500_000_000,
+  bytesWhole: 250_000_000,
+  bytesHeld: 50_000_000,
   eventsOfDenseRun: 50_000,
   timersPerEntity: 6_000,
 };
@@ -32,6 +38,7 @@ export const BOUNDS: Bounds = {
 /** For whoever has the time and the memory: everything up to so many events. */
 export function boundsUpTo(events: number): Bounds {
   return {
+    ...BOUNDS,
     eventsPerInstant: events,
     eventsPerRun: events,
     bytesPerRun: Number.POSITIVE_INFINITY,
@@ -76,26 +83,39 @@ export interface Setting {
   readonly every: number;
 }
 
-/** How far a run has grown: its newest world, its events, and their memory. */
+/** How far a run has grown: its events, and their memory if none were forgotten. */
 interface Grown {
-  readonly world: ClusterWorld;
-  readonly events: readonly SimEvent[];
+  readonly length: number;
   readonly bytes: number;
+  event(id: number): SimEvent | undefined;
+  holds(id: number): boolean;
+}
+
+const HOUR = 3_600_000_000;
+/** Of a long run less than this part stays: what etcd has in its log, and what questions have gathered. */
+const STAYS = 1 / 4;
+
+/** Whether a run has to forget. One that can be held whole is: its questions are answered sooner. */
+export function isLong({ at }: ClusterWorld, { bytes }: Grown, until: number, bounds: Bounds) {
+  return at >= HOUR && bytes * Math.max(1, until / at) >= bounds.bytesWhole;
 }
 
 /** Whether a run has passed a bound; asked after every event, so it mostly looks away. */
 export function isExcessive(
-  { world, events, bytes }: Grown,
+  world: ClusterWorld,
+  grown: Grown,
   until: number,
   bounds: Bounds,
 ): boolean {
   const { step, at, crowd } = world;
   if (crowd >= bounds.eventsPerInstant || step >= bounds.eventsPerRun) return true;
-  if (bytes >= bounds.bytesPerRun) return true;
+  if (grown.bytes * (at < HOUR ? 1 : STAYS) >= bounds.bytesPerRun) return true;
   if (step % 100 !== 0) return false;
-  if (timersOf(world, events[step - 1]?.to ?? '') > bounds.timersPerEntity) return true;
+  if (timersOf(world, grown.event(step - 1)?.to ?? '') > bounds.timersPerEntity) return true;
   if (step % 10_000 !== 0 || step < bounds.eventsOfDenseRun) return false;
-  const took = at - (events[step - DENSE.events]?.at ?? 0);
+  // What has been forgotten is long ago.
+  if (!grown.holds(step - DENSE.events)) return false;
+  const took = at - (grown.event(step - DENSE.events)?.at ?? 0);
   const expected = step + ((until - at) / Math.max(1, took)) * DENSE.events;
   return took < DENSE.within && expected > bounds.eventsPerRun;
 }
@@ -114,8 +134,9 @@ export function printExcess({ events, within, most, asked, setting }: Excess): s
 /** How many of the newest events tell what there are most of. */
 const LOOKED_AT = 10_000;
 
-export function excessOf(events: readonly SimEvent[], scenario: Scenario): Excess {
-  const newest = events.slice(-LOOKED_AT);
+export function excessOf(events: Grown, scenario: Scenario): Excess {
+  const ids = Array.from({ length: LOOKED_AT }, (_, i) => events.length - LOOKED_AT + i);
+  const newest = ids.flatMap((id) => events.event(id) ?? []);
   const most = commonest(
     newest.map(({ kind, to, body }) => ({
       type: kind === 'message' && to.startsWith('etcd/') ? `Msg${body.type}` : body.type,
@@ -127,7 +148,7 @@ export function excessOf(events: readonly SimEvent[], scenario: Scenario): Exces
   );
   return {
     events: events.length,
-    within: events.at(-1)?.at ?? 0,
+    within: newest.at(-1)?.at ?? 0,
     most,
     asked,
     // A cluster's objects are written because of what is in it, not because a clock asks for it.

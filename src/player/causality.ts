@@ -1,50 +1,36 @@
 import type { ChainView, EventView } from '../components/contract';
-import { runIndex } from '../components/noted';
 import { viewEvent } from '../components/observe';
 import type { SimEvent } from '../kernel/types';
 import type { History } from './history';
 
 /** What led to what. Every event names its direct causes; everything here is a walk along them. */
 
-/** Direct effects of every event. */
-const directEffects = runIndex(
-  (): number[][] => [],
-  (effects, { id, causes }) => {
-    effects.push([]);
-    for (const cause of causes) effects[cause]?.push(id);
-  },
-);
-
-/** The chain of an event; null when the run has no such event. */
+/**
+ * The chain of an event; null when the run has no such event. In a long run it ends where events are forgotten: every
+ * heartbeat is due to the one before, back to the start.
+ */
 export function chainOf(history: History, id: number): ChainView | null {
   const event = history.event(id);
   if (event === undefined) return null;
-  const effects = directEffects(history);
+  const upstream = new Set(event.causes);
+  for (const cause of upstream)
+    if (history.holds(cause))
+      for (const one of history.event(cause)?.causes ?? []) upstream.add(one);
+  const reached = new Set([id]);
+  const effects: EventView[] = [];
+  for (let next = id + 1; next < history.length && history.holds(next); next += 1) {
+    const effect = history.event(next);
+    if (!effect?.causes.some((cause) => reached.has(cause))) continue;
+    reached.add(next);
+    if (effect.causes.includes(id)) effects.push(viewEvent(effect));
+  }
   return {
     event: id,
-    upstream: reach(id, (at) => history.event(at)?.causes ?? []),
-    downstream: reach(id, (at) => effects[at] ?? []),
+    upstream: [...upstream].sort((a, b) => a - b),
+    downstream: [...reached].slice(1),
     path: criticalPath(history, event),
-    effects: (effects[id] ?? [])
-      .map((effect) => history.event(effect))
-      .filter((effect) => effect !== undefined)
-      .map(viewEvent)
-      .filter(({ visible }) => visible),
+    effects: effects.filter(({ visible }) => visible),
   };
-}
-
-/** Everything that can be reached, the start excluded, ascending. */
-function reach(start: number, next: (id: number) => readonly number[]): number[] {
-  const seen = new Set<number>();
-  const open = [start];
-  for (let id = open.pop(); id !== undefined; id = open.pop()) {
-    for (const other of next(id)) {
-      if (seen.has(other)) continue;
-      seen.add(other);
-      open.push(other);
-    }
-  }
-  return [...seen].sort((a, b) => a - b);
 }
 
 /**
@@ -59,7 +45,7 @@ function criticalPath(history: History, event: SimEvent): EventView[] {
     if (view.visible || current === event) path.unshift(view);
     if (view.shape === 'user') break;
     const last: number | undefined = current.causes.at(-1);
-    current = last === undefined ? undefined : history.event(last);
+    current = last === undefined || !history.holds(last) ? undefined : history.event(last);
   }
   return path;
 }

@@ -22,8 +22,9 @@ import { alsoDoing, compile } from '../scenario/compile';
 import { endOf } from '../scenario/runEnd';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { Bounds, Excess } from './bounds';
-import { BOUNDS, bytesOf, excessOf, isExcessive, printExcess } from './bounds';
-import { GrowingTimeline } from './timeline';
+import { BOUNDS, excessOf, isExcessive, isLong, printExcess } from './bounds';
+import { PAGE, Pages } from './pages';
+import { asKnownBefore, GrowingTimeline } from './timeline';
 
 /** Model time that a run which goes on seems to have left. */
 const AHEAD = 5_000_000;
@@ -31,26 +32,31 @@ const AHEAD = 5_000_000;
 /** Ends a run that has become too large. */
 class Excessive extends Error {}
 
+/** A reader of a long run has had its turn: it is to be asked again, and goes on where it was. */
+export class Interrupted extends Error {}
+
 /** Worlds that are kept because they were looked at lately: stepping to and fro is then a step each. */
 const LATELY = 12;
 
 interface Inherited {
   readonly world: ClusterWorld;
-  readonly events: readonly SimEvent[];
-  readonly checkpoints: Checkpoints;
+  readonly pages: Pages;
+  readonly cuts: readonly Cut[];
   readonly transitions: Transitions | null;
   readonly timeline: GrowingTimeline;
 }
 
 /**
  * One run: its events and enough worlds to reach every instant again. It grows by `extend`, in slices, so
- * that a long run can report its progress; what has been run once is only re-run from a checkpoint.
+ * that a long run can report its progress; what has been run once is only re-run from a checkpoint. A run of hours
+ * forgets what is far from the cursor, and computes it again for whoever asks.
  */
 export class History {
-  private readonly events: SimEvent[] = [];
-  /** What they take, about. */
-  private bytes = 0;
-  private readonly checkpoints: Checkpoints;
+  /** Called whenever some of what was forgotten has been computed again: much of it may be, for a single answer. */
+  static onReplayed: () => void = () => {};
+  private readonly pages: Pages;
+  /** The latest step at which somebody has looked at the world. */
+  private seenUntil = 0;
   private system: ClusterSystem;
   private newest: ClusterWorld;
   private lately: readonly ClusterWorld[] = [];
@@ -82,8 +88,14 @@ export class History {
     this.growing = past?.timeline ?? new GrowingTimeline();
     this.newest = past?.world ?? world;
     this.transitions = past?.transitions ?? oneOf(parts, (part) => part.transitions?.());
-    this.checkpoints = past?.checkpoints ?? new Checkpoints(world, this.looksEvery);
-    for (const event of past?.events ?? []) this.keep(event);
+    this.pages = new Pages(world, this.looksEvery, (from, step, see) => {
+      runUntil(this.system, from, { step }, see);
+      History.onReplayed();
+    });
+    if (past === null) return;
+    this.pages.inherit(past.pages, past.world);
+    this.known = past.cuts;
+    this.lookedAt = past.world.step;
   }
 
   /**
@@ -94,10 +106,10 @@ export class History {
     const step = this.stepAt(at - 1);
     const past = {
       world: this.worldAt(step),
-      events: this.events.slice(0, step),
-      checkpoints: this.checkpoints.until(step),
+      pages: this.pages,
+      cuts: asKnownBefore(this.cuts, at),
       transitions: this.transitions?.until(step) ?? null,
-      timeline: this.growing.until(step, this.events),
+      timeline: this.growing.until(step, at),
     };
     return new History(input, this.parts, past, this.bounds);
   }
@@ -135,7 +147,7 @@ export class History {
   }
 
   get length(): number {
-    return this.events.length;
+    return this.pages.length;
   }
 
   /** The run at a glance, as far as it has been computed. */
@@ -144,7 +156,29 @@ export class History {
   }
 
   event(id: number): SimEvent | undefined {
-    return this.events[id];
+    return this.pages.event(id);
+  }
+
+  get isLong(): boolean {
+    return this.pages.room < Number.POSITIVE_INFINITY;
+  }
+
+  /** Whether an event can be had without computing it again. */
+  holds(id: number): boolean {
+    return this.pages.holds(id);
+  }
+
+  inTurn(id: number): SimEvent | undefined {
+    if (this.holds(id)) return this.event(id);
+    if (id >= this.seenUntil) return undefined;
+    this.pages.fetch(id);
+    throw new Interrupted();
+  }
+
+  /** The cursor stands behind `step` events. Returns whether the timeline is another one for it. */
+  lookAt(step: number): boolean {
+    this.pages.cursor = step;
+    return this.growing.lookAt(step);
   }
 
   /** An event in the words of the timeline. */
@@ -160,19 +194,18 @@ export class History {
     this.transitions?.listen();
     try {
       runUntil(this.system, this.newest, { at: until, step: target }, (event, world) => {
-        this.keep(event);
-        this.checkpoints.pass(this.newest, world);
+        this.pages.keep(event, this.newest, world);
         this.newest = world;
         this.transitions?.note(event);
-        const { events, bytes } = this;
-        if (isExcessive({ world, events, bytes }, until, this.bounds)) throw new Excessive();
+        if (isExcessive(world, this.pages, until, this.bounds)) throw new Excessive();
+        if (world.step % PAGE === 0 && isLong(world, this.pages, until, this.bounds)) this.forget();
       });
       this.isComplete = this.newest.step < target || nextDue(this.system, this.newest) > until;
     } catch (error) {
-      const event = error instanceof ModelError ? error.event : this.events.at(-1);
+      const event = error instanceof ModelError ? error.event : this.event(this.length - 1);
       // Without a single event there is nothing to be kept.
       if (event === undefined) throw error;
-      if (error instanceof Excessive) this.excess = excessOf(this.events, this.input.scenario);
+      if (error instanceof Excessive) this.excess = excessOf(this.pages, this.input.scenario);
       const message = error instanceof Error ? error.message : String(error);
       this.failure = { message: this.excess === null ? message : printExcess(this.excess), event };
       this.isComplete = true;
@@ -185,14 +218,18 @@ export class History {
     while (!this.isComplete) this.extend(Number.POSITIVE_INFINITY);
   }
 
-  private keep(event: SimEvent): void {
-    this.events.push(event);
-    this.bytes += bytesOf(event);
+  private forget(): void {
+    // Timeline and cuts read what is new while it is there.
+    this.growing.shorten(this);
+    this.readCuts();
+    this.pages.room = this.bounds.bytesHeld;
+    this.pages.forget();
   }
 
   /** The world after `step` events; re-runs from the checkpoint before, or from a world that was looked at lately. */
   worldAt(step: number): ClusterWorld {
-    const start = step >= this.newest.step ? this.newest : this.checkpoints.before(step);
+    this.seenUntil = Math.max(this.seenUntil, step);
+    const start = step >= this.newest.step ? this.newest : this.pages.before(step);
     if (start.step >= step) return start;
     const near = this.lately
       .filter((world) => world.step <= step && world.step > start.step)
@@ -236,8 +273,13 @@ export class History {
 
   /** Cuts and heals, ascending; cuts that are healed have an end. */
   get cuts(): readonly Cut[] {
-    for (; this.lookedAt < this.events.length; this.lookedAt += 1) {
-      const event = this.events[this.lookedAt];
+    this.readCuts();
+    return this.known;
+  }
+
+  private readCuts(): void {
+    for (; this.lookedAt < this.length; this.lookedAt += 1) {
+      const event = this.event(this.lookedAt);
       // Its own timers change no cut.
       if (event?.to !== 'network' || event.kind === 'timer') continue;
       const world = this.worldAt(event.id + 1);
@@ -246,24 +288,16 @@ export class History {
       const { sides } = viewNetwork(world.network, names, voters, [], cluster.kube?.zones);
       this.known = cutsAfter(this.known, sides, event.at);
     }
-    return this.known;
   }
 
   /** Number of events at or before `at`. */
   stepAt(at: number): number {
-    let low = 0;
-    let high = this.events.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.events[middle]?.at ?? 0) <= at) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return this.pages.stepAt(at);
   }
 
   /** When the cursor stands behind `step` events: the time of the last of them. */
   timeOf(step: number): number {
-    return this.events[step - 1]?.at ?? 0;
+    return this.event(step - 1)?.at ?? 0;
   }
 
   /** Names and times of the script's entries and moments that have fired. */
@@ -275,8 +309,9 @@ export class History {
     return this.newest;
   }
 
-  *all(): Generator<SimEvent> {
-    yield* this.events;
+  *all(from = 0): Generator<SimEvent> {
+    for (let event = this.event(from); event !== undefined; event = this.event(event.id + 1))
+      yield event;
   }
 }
 
@@ -292,70 +327,6 @@ function oneOf<T>(parts: Parts, say: (part: SimPart) => T | undefined): T | null
 /** A run with the components that it has. */
 export async function historyOf(input: RunInput, bounds: Bounds = BOUNDS): Promise<History> {
   return new History(input, await partsOf(input.scenario.cluster, input), null, bounds);
-}
-
-/** Events between two checkpoints. A checkpoint is a reference, a seek re-runs at the most this many. */
-const EVERY = 50;
-/**
- * The same in a crowded run, whose many entities make a checkpoint large: one stands at each look, where most seeks
- * end, and never further from the next than this.
- */
-const EVERY_IN_CROWD = 1_000;
-
-/** Worlds of a run that are kept so that every instant can be reached again; ascending. */
-class Checkpoints {
-  private readonly worlds: ClusterWorld[];
-
-  constructor(
-    start: ClusterWorld,
-    /** Time between two looks at a crowded run; null = it is none. */
-    private readonly looksEvery: Micros | null,
-  ) {
-    this.worlds = [start];
-  }
-
-  /** What is shared with a run that is the same for its first `step` events. */
-  until(step: number): Checkpoints {
-    const [start, ...shared] = this.worlds.slice(0, this.countUntil(step));
-    if (start === undefined) throw new Error('a run has a start');
-    const same = new Checkpoints(start, this.looksEvery);
-    same.worlds.push(...shared);
-    return same;
-  }
-
-  /** An event has led from one world to another. */
-  pass(before: ClusterWorld, after: ClusterWorld): void {
-    const since = after.step - (this.worlds.at(-1)?.step ?? 0);
-    const { looksEvery } = this;
-    if (looksEvery === null) {
-      if (since >= EVERY) this.worlds.push(after);
-    } else if (looksUntil(before.at, looksEvery) < looksUntil(after.at, looksEvery)) {
-      if (since > 1) this.worlds.push(before);
-    } else if (since >= EVERY_IN_CROWD) this.worlds.push(after);
-  }
-
-  /** The newest that is no later than after `step` events. */
-  before(step: number): ClusterWorld {
-    const found = this.worlds[this.countUntil(step) - 1];
-    if (found === undefined) throw new Error('a run has a start');
-    return found;
-  }
-
-  private countUntil(step: number): number {
-    let low = 0;
-    let high = this.worlds.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.worlds[middle]?.step ?? 0) <= step) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  }
-}
-
-/** An event at a look's own instant is part of it. */
-function looksUntil(at: Micros, every: Micros): number {
-  return Math.ceil(at / every);
 }
 
 /** The cuts of a run after something was done to its network, which now has these sides. */

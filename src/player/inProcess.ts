@@ -5,6 +5,7 @@ import type { RunInput, UserAction } from '../scenario/types';
 import type { Bounds } from './bounds';
 import type { EventPace } from './eventPace';
 import type { HeadStart } from './headStart';
+import { Interrupted } from './history';
 import type { Inquiry } from './inquiry';
 import { PENDING } from './lesson';
 import { nextTask } from './nextTask';
@@ -135,14 +136,29 @@ export class InProcessPlayer implements Player {
         this.expect(run);
       }
     }
+    if (name === 'breaks') {
+      run.breakAt((ask as Queries['breaks']['ask']).specs);
+      while (!run.findHits()) {
+        await nextTask();
+        this.expect(run);
+      }
+    }
     const everyday = this.answers[name as Everyday] as
       | ((ask: Queries[Q]['ask']) => Queries[Q]['answer'])
       | undefined;
     if (everyday !== undefined) return everyday(ask);
     const place = this.place();
     inquiry ??= await import('./inquiry');
-    // Whatever is not asked every day is an inquiry.
-    return inquiry.inquire(place, name as Inquiry, ask) as Promise<Queries[Q]['answer']>;
+    for (;;) {
+      try {
+        // Whatever is not asked every day is an inquiry.
+        return (await inquiry.inquire(place, name as Inquiry, ask)) as Queries[Q]['answer'];
+      } catch (error) {
+        if (!(error instanceof Interrupted)) throw error;
+      }
+      await nextTask();
+      this.expect(run);
+    }
   }
 
   async follow(done: readonly UserAction[], now: number): Promise<void> {
@@ -238,9 +254,12 @@ export class InProcessPlayer implements Player {
     isComplete: boolean,
     move: (objects: Map<string, ViewObject>) => void = () => {},
   ): Frame {
-    const { history, failure } = this.now();
+    const run = this.now();
+    const { history, failure } = run;
     this.cursor = cursor ?? this.cursor;
     const { at, step } = this.cursor;
+    // Whoever opens a run gets it with the answer.
+    if (history.lookAt(step) && !isComplete) this.listener?.onGrown(run.view);
     this.world = history.worldAt(step);
     const before = isComplete ? new Map<string, ViewObject>() : this.shown;
     const objects = observe(this.world, at, (id) => history.event(id), history.watched);
@@ -293,11 +312,7 @@ export class InProcessPlayer implements Player {
       return seen.get(entity) ?? null;
     },
     lesson: () => this.now().view.lesson,
-    breaks: ({ specs }) => {
-      const run = this.now();
-      run.breaks = specs;
-      return run.view.hits;
-    },
+    breaks: () => this.now().view.hits,
     event: ({ id }) => {
       const { history } = this.now();
       const event = history.event(id);

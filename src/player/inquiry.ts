@@ -10,6 +10,7 @@ import type {
 import { explanation, short } from '../components/explanation';
 import { type Explained, fetchAnswers, type Questions } from '../components/list';
 import { kindOf } from '../components/machines';
+import { runIndex } from '../components/noted';
 import { viewEvent } from '../components/observe';
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
@@ -21,6 +22,7 @@ import { chainOf } from './causality';
 import type { History } from './history';
 import { answerOf } from './lesson';
 import { nextTask } from './nextTask';
+import { partingTime } from './parting';
 import type { Place } from './runs';
 import { sceneOf, sceneryOf } from './scene';
 import type { Arrived, Elsewhere, Queries } from './types';
@@ -135,12 +137,9 @@ const inquiries: {
       .filter(({ when }) => when !== null)
       .flatMap(({ action }, i) => (here.includes(i) && !there.includes(i) ? [action] : []));
   },
-  notes: ({ history, branch }, { reason, actions }) =>
-    [...(actions === undefined ? history : branch(actions)).all()].flatMap(({ id, at, notes }) =>
-      notes
-        .filter((note) => note.reason === reason)
-        .map(({ about, data }) => ({ event: id, at, about, data })),
-    ),
+  notes: ({ history, branch }, { reason, actions }) => [
+    ...notesOf(reason)(actions === undefined ? history : branch(actions)),
+  ],
   scene: (place, { step }, components) => sceneOf(place, step, components),
   scenery: (place, ask, components) =>
     sceneryOf(place.history, ask.figure, components)(momentOf(place, ask)),
@@ -167,13 +166,33 @@ const inquiries: {
       lines += `${canonicalJson(history.event(next))}\n`;
     return { lines, next, events: history.length };
   },
-  traceHash({ history }) {
+  async traceHash({ history }) {
     const hasher = lineHasher();
-    for (const event of history.all()) hasher.add(canonicalJson(event));
+    for (const event of history.all()) {
+      hasher.add(canonicalJson(event));
+      if (!history.holds(event.id + 1)) await nextTask();
+    }
     return { hash: hasher.digest(), events: history.length };
   },
-  way: ({ history, step }) => ({ way: wayTo(history, step) }),
+  // Every pause asks for it: a long run would be computed again each time.
+  way: ({ history, step }) => ({ way: history.isLong ? '' : wayTo(history, step) }),
 };
+
+const notesByReason = new Map<string, (history: History) => Queries['notes']['answer']>();
+
+function notesOf(reason: string) {
+  const index =
+    notesByReason.get(reason) ??
+    runIndex(
+      (): Queries['notes']['answer'][number][] => [],
+      (all, { id, at, notes }) => {
+        for (const { about, data, ...note } of notes)
+          if (note.reason === reason) all.push({ event: id, at, about, data });
+      },
+    );
+  notesByReason.set(reason, index);
+  return index;
+}
 
 /** What the first component says that has something to say. */
 function first<T>(components: Components, ask: (one: Answers) => T | null | undefined): T | null {
@@ -299,9 +318,11 @@ function piecesOf(value: object): (string | object)[] {
  * events, in order, that are not the same. What can be seen comes first; ticks and heartbeats are only named
  * when nothing else differs. Null when everything is the same to the end.
  */
-function divergence(here: History, there: History): Parting | null {
+async function divergence(here: History, there: History): Promise<Parting | null> {
   const isVisible = (event: SimEvent) => viewEvent(event).visible;
-  return firstDifference(here, there, isVisible) ?? firstDifference(here, there, () => true);
+  return (
+    (await firstDifference(here, there, isVisible)) ?? firstDifference(here, there, () => true)
+  );
 }
 
 interface Parting {
@@ -309,16 +330,18 @@ interface Parting {
   readonly there: EventView | null;
 }
 
-function firstDifference(
+async function firstDifference(
   here: History,
   there: History,
   counts: (event: SimEvent) => boolean,
-): Parting | null {
-  const mine = told(here, counts);
-  const others = told(there, counts);
+): Promise<Parting | null> {
+  // What a long run has in common with its branch is not computed again to be compared.
+  const since = here.isLong ? (partingTime(here.input, there.input) ?? here.endAt) - 1 : -1;
+  const mine = told(here, since, counts);
+  const others = told(there, since, counts);
   for (;;) {
-    const a = mine.next().value ?? null;
-    const b = others.next().value ?? null;
+    const a = (await mine.next()).value ?? null;
+    const b = (await others.next()).value ?? null;
     if (a === null && b === null) return null;
     if (a === null || b === null || nameOf(a) !== nameOf(b))
       return { here: a && viewEvent(a), there: b && viewEvent(b) };
@@ -326,8 +349,11 @@ function firstDifference(
 }
 
 /** Events that the simulation brought about. A deed and its delivery are the branch itself, not its effect. */
-function* told(history: History, counts: (event: SimEvent) => boolean): Generator<SimEvent> {
-  for (const event of history.all()) if (!isDeed(event) && counts(event)) yield event;
+async function* told(history: History, since: number, counts: (event: SimEvent) => boolean) {
+  for (const event of history.all(history.stepAt(since))) {
+    if (!isDeed(event) && counts(event)) yield event;
+    if (!history.holds(event.id + 1)) await nextTask();
+  }
 }
 
 function isDeed({ kind, body, from }: SimEvent): boolean {

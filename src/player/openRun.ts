@@ -21,7 +21,7 @@ const SLICE_MILLIS = 8;
  */
 export class OpenRun {
   readonly history: History;
-  breaks: readonly BreakSpec[];
+  private hits: Hits;
   /** By the names of their branches, as far as they have been begun. */
   private readonly begun: Map<string, History>;
   private readonly ahead: { readonly name: string; readonly actions: readonly UserAction[] }[];
@@ -42,7 +42,7 @@ export class OpenRun {
     { branch, others, breaks }: Opening,
   ) {
     this.history = runs.begin(input.actions);
-    this.breaks = breaks;
+    this.hits = new Hits(breaks);
     this.begun = new Map([[branch, this.history]]);
     for (const [name, actions] of Object.entries(others)) {
       const known = runs.known(actions);
@@ -66,9 +66,19 @@ export class OpenRun {
     if (this.underway === null) return;
     const from = performance.now();
     this.underway.extend(this.slice);
+    this.findHits();
     const pace = SLICE_MILLIS / Math.max(0.1, performance.now() - from);
     this.slice = Math.ceil(this.slice * Math.min(2, Math.max(0.1, pace)));
     this.pass();
+  }
+
+  breakAt(specs: readonly BreakSpec[]): void {
+    this.hits = new Hits(specs);
+  }
+
+  /** Looks further for where breakpoints are met. Returns whether all are found, as far as the run is computed. */
+  findHits(): boolean {
+    return this.hits.read(this.history);
   }
 
   /** A run that goes on elsewhere has gone on: there is more to compute. */
@@ -132,6 +142,7 @@ export class OpenRun {
     const isComplete = this.isComplete && this.input.now === undefined;
     const timelines = [...this.begun].map(([name, run]) => [name, run.timeline] as const);
     const { closing } = this.input.scenario;
+    this.findHits();
     return {
       computedUntil: Math.max(0, history.computedUntil),
       isComplete,
@@ -144,7 +155,7 @@ export class OpenRun {
         ...(isComplete &&
           closing !== null && { closing: resolveFacts(history, this.branchOf, closing.facts) }),
       },
-      hits: this.breaks.length === 0 ? [] : breakHits(history, this.breaks),
+      hits: [...this.hits.found],
       ...(history.refused.length > 0 && { refused: history.refused }),
     };
   }
@@ -204,6 +215,15 @@ export class OpenRun {
   /** Cursor behind the nearest visible event from position `id` on, in a direction. */
   private visibleFrom(id: number, direction: 1 | -1): Cursor | null {
     const { history } = this;
+    const { events, detailed } = history.isLong
+      ? history.timeline
+      : { events: null, detailed: null };
+    // Hours of heartbeats are not computed again to see that nothing happens in them.
+    if (events !== null && detailed === undefined) {
+      const next =
+        direction > 0 ? events.find((one) => one.id >= id) : events.findLast((one) => one.id <= id);
+      return next === undefined ? null : this.behind(next.id + 1);
+    }
     for (let i = id; i >= 0 && i < history.length; i += direction) {
       const event = history.event(i);
       if (event !== undefined && viewEvent(event).visible) return this.behind(i + 1);
@@ -229,30 +249,45 @@ function failureOf({ failure, excess }: History): Failure | null {
   return { message, event: viewEvent({ ...event, notes: [] }), at: event.at, excess };
 }
 
-/** Every event of a run at which one of the conditions is met. */
-function breakHits(history: History, specs: readonly BreakSpec[]): BreakHit[] {
-  const hits: BreakHit[] = [];
-  let committed = 0;
-  const { violations } = history.last.witness as {
-    readonly violations: readonly { readonly events: readonly number[] }[];
-  };
-  const broken = new Set(violations.map(({ events }) => events.at(-1)));
-  for (const event of history.all()) {
-    const reached = commitOf(event);
-    const advances = reached > committed;
-    committed = Math.max(committed, reached);
-    specs.forEach((spec, i) => {
-      const meets =
-        spec.kind === 'commit'
-          ? advances
-          : spec.kind === 'invariant'
-            ? broken.has(event.id)
-            : noted(event, spec);
-      if (meets)
-        hits.push({ spec: i, event: event.id, at: event.at, label: viewEvent(event).label });
-    });
+/** Every event of a run at which one of the conditions is met, as far as the run has been read. */
+class Hits {
+  readonly found: BreakHit[] = [];
+  private lookedAt = 0;
+  private committed = 0;
+
+  constructor(private readonly specs: readonly BreakSpec[]) {}
+
+  /** Reads on, but no more than one page that was forgotten. Returns whether it has read all there is. */
+  read(history: History): boolean {
+    if (this.specs.length === 0) return true;
+    const { violations } = history.last.witness as {
+      readonly violations: readonly { readonly events: readonly number[] }[];
+    };
+    const broken = new Set(violations.map(({ events }) => events.at(-1)));
+    for (const event of history.all(this.lookedAt)) {
+      const reached = commitOf(event);
+      const advances = reached > this.committed;
+      this.committed = Math.max(this.committed, reached);
+      this.specs.forEach((spec, i) => {
+        const meets =
+          spec.kind === 'commit'
+            ? advances
+            : spec.kind === 'invariant'
+              ? broken.has(event.id)
+              : noted(event, spec);
+        if (meets)
+          this.found.push({
+            spec: i,
+            event: event.id,
+            at: event.at,
+            label: viewEvent(event).label,
+          });
+      });
+      this.lookedAt += 1;
+      if (!history.holds(this.lookedAt)) return false;
+    }
+    return true;
   }
-  return hits;
 }
 
 function commitOf(event: SimEvent): number {

@@ -4,6 +4,7 @@ import { parseCtl } from '../components/etcd/ctl/parseCtl';
 import { isProblem } from '../components/etcd/ctl/types';
 import type { WatchResponseBody } from '../components/etcd/kv/types';
 import type { KubectlBody, KubectlState, Said } from '../components/kubectl/types';
+import { runIndex } from '../components/noted';
 import type { SimEvent } from '../kernel/types';
 import type { History } from './history';
 import { nextTask } from './nextTask';
@@ -49,31 +50,21 @@ export async function endingOf(
 
 /** Events at which a command begins, prints or ends, as far as a run has been computed. */
 interface Talk {
-  lookedAt: number;
   readonly events: Readonly<Record<Tool, SimEvent[]>>;
   /** Of the processes of etcdctl, by the events at which they begin. */
   readonly numbers: Map<number, number>;
 }
-const talks = new WeakMap<History, Talk>();
 
-function talkOf(history: History): Talk {
-  const talk: Talk = talks.get(history) ?? {
-    lookedAt: 0,
-    events: { kubectl: [], etcdctl: [] },
-    numbers: new Map(),
-  };
-  talks.set(history, talk);
-  for (; talk.lookedAt < history.length; talk.lookedAt += 1) {
-    const event = history.event(talk.lookedAt);
-    if (event === undefined) continue;
+const talkOf = runIndex(
+  (): Talk => ({ events: { kubectl: [], etcdctl: [] }, numbers: new Map() }),
+  ({ events }, event) => {
     const has = (...reasons: string[]) => event.notes.some((one) => reasons.includes(one.reason));
-    if (event.to === 'kubectl/kubectl' && has('typed', 'ended')) talk.events.kubectl.push(event);
-    if (!event.to.startsWith('client/')) continue;
+    if (event.to === 'kubectl/kubectl' && has('typed', 'ended')) events.kubectl.push(event);
+    if (!event.to.startsWith('client/')) return;
     if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || has('answer', 'watched'))
-      talk.events.etcdctl.push(event);
-  }
-  return talk;
-}
+      events.etcdctl.push(event);
+  },
+);
 
 function ofKubectl(history: History, step: number): Typed[] {
   const state = history.worldAt(step).entities.get('kubectl/kubectl')?.state;

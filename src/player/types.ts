@@ -300,7 +300,7 @@ export interface Queries extends OfComponents {
     ask: { readonly figure: string } & Elsewhere;
     answer: readonly (readonly [string, ViewObject])[];
   };
-  /** The way here in short: two characters for each 24th of the events up to the cursor. */
+  /** The way here in short: two characters for each 24th of the events up to the cursor; '' in a long run. */
   way: { ask: Record<never, never>; answer: { readonly way: string } };
   /** Where this replay leaves a way recorded elsewhere; null = it does not. */
   departs: {

@@ -1,5 +1,6 @@
 import { COMPONENTS, fetchAnswers } from '../components/list';
 import type { ClusterSpec } from '../components/spec';
+import { History } from './history';
 import { InProcessPlayer } from './inProcess';
 import type { Queries, QueryName } from './types';
 import { handedOver, lean, type Reply, type Request, Sender, type WireOpened } from './wire';
@@ -7,6 +8,9 @@ import { handedOver, lean, type Reply, type Request, Sender, type WireOpened } f
 /** The worker's side: the reference player behind messages. */
 const player = new InProcessPlayer();
 const sender = new Sender();
+
+// A worker that is silent for seconds counts as gone.
+History.onReplayed = () => reply({ id: -1, answer: null });
 
 // Whoever opens another scenario later may have no network by then.
 setTimeout(() => void fetchAhead(), 3_000);

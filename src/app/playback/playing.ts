@@ -69,7 +69,7 @@ export function createPlaying({ store, clock, courier, onLessonStop }: Parts): P
       return;
     }
     // At the edge of what has been computed the picture stands until there is more.
-    const end = Math.min(goal, run.computedUntil);
+    const end = Math.min(goal, run.computedUntil, run.timeline.detailed?.to ?? goal);
     if (end <= instant.at) return;
     if (view.rate === 'events') {
       line.send({ watch: played * 1_000, until: end });

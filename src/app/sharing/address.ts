@@ -186,7 +186,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       session.query('fingerprint', {}),
       session.query('way', {}),
     ]);
-    return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, way } };
+    return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, ...(way && { way }) } };
   }
 
   async function write(how: 'pushState' | 'replaceState'): Promise<void> {

@@ -83,21 +83,22 @@ export function Canvas({
             clipPath={name === 'folds' ? `url(#${clip})` : undefined}
           />
         ))}
-        {computing !== null && (
-          <Unknown
-            kind="computing"
-            {...computing}
-            y={0}
-            height={frame.veil}
-            middle={frame.veil / 2}
-            fill={hatch}
-            words={
-              textWidth(texts[lang].computing, frame.font) < computing.width
-                ? texts[lang].computing
-                : ''
-            }
-          />
-        )}
+        {[...drawn.sketched, ...(computing === null ? [] : [computing])].map((stretch) => {
+          const kind = stretch === computing ? 'computing' : 'sketched';
+          const words = texts[lang][kind];
+          return (
+            <Unknown
+              key={kind + stretch.x}
+              kind={kind}
+              {...stretch}
+              y={0}
+              height={frame.veil}
+              middle={frame.veil / 2}
+              fill={hatch}
+              words={textWidth(words, frame.font) < stretch.width ? words : ''}
+            />
+          );
+        })}
         {isHidden && (
           <Unknown
             kind="hidden"
@@ -120,7 +121,7 @@ export function Canvas({
 }
 
 interface UnknownProps {
-  readonly kind: 'hidden' | 'computing';
+  readonly kind: 'hidden' | 'computing' | 'sketched';
   readonly x: number;
   readonly y: number;
   readonly width: number;

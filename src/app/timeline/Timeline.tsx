@@ -201,7 +201,13 @@ function ArticleBar(props: BarProps) {
   const width = useWidth(box, 140);
   const isHidden = stop < timeline.end;
   const axis = useMemo(
-    () => axisOf(timeline.events, [], { start: timeline.start, frontier, end: stop }, compress),
+    () =>
+      axisOf(
+        timeline.events,
+        [],
+        { start: timeline.start, frontier, end: stop },
+        compress && !timeline.detailed,
+      ),
     [timeline, frontier, stop, compress],
   );
   // While a question is open the line goes on, but the way there is closed.

@@ -47,6 +47,8 @@ export interface Layout {
   readonly ghosts: readonly GhostRow[];
   /** The part that is still being computed, as far as it is in view. */
   readonly computing: { readonly x: number; readonly width: number } | null;
+  /** Stretches of a long run of which only landmarks are drawn. */
+  readonly sketched: readonly NonNullable<Layout['computing']>[];
 }
 
 /** The hidden future takes this share of the width: enough to say that there is one. */
@@ -62,7 +64,9 @@ export function layout(input: LayoutInput): Layout {
     (event) => event.at <= frontier && (event.visible || event.lane !== 'you'),
   );
   const ghosts = variant === 'study' ? shownGhosts(input.ghosts ?? [], hiddenFrom) : [];
-  const base = axisOf(known, ghosts, { start: timeline.start, frontier, end }, compress);
+  const { start, detailed } = timeline;
+  // Where events are left out, nobody can say that nothing happens.
+  const base = axisOf(known, ghosts, { start, frontier, end }, compress && !detailed);
   const axis = zoomedAxis({ base, width: plotWidth }, input.zoom ?? FIT);
   const xOf = (at: number) => axis.toX(at, plotWidth);
   const isFolded = (at: number) => axis.breaks.some(({ from, to }) => at > from && at < to);
@@ -114,6 +118,10 @@ export function layout(input: LayoutInput): Layout {
     folds,
     ghosts: ghostRows(ghosts, { axis, width: plotWidth, end, rows: frame.ghosts }),
     computing,
+    sketched: [
+      detailed && stretchOf(0, Math.min(xOf(detailed.from), plotWidth)),
+      detailed && stretchOf(xOf(detailed.to), computing?.x ?? plotWidth),
+    ].flatMap((stretch) => (stretch && stretch.width > 0 ? [stretch] : [])),
   };
 }
 

@@ -32,6 +32,7 @@ interface Texts {
   readonly skipped: (duration: string) => string;
   readonly hidden: string;
   readonly computing: string;
+  readonly sketched: string;
   readonly leaders: string;
   /** The lane of what the viewer does. */
   readonly you: string;
@@ -77,6 +78,7 @@ const en: Texts = {
   skipped: (duration) => `${duration} without visible events, shortened`,
   hidden: 'Not shown until you answer',
   computing: 'Still being computed',
+  sketched: 'Drawn in full when you go there',
   leaders: 'leaders',
   you: 'you',
   branch: (name) => `branch ${name}`,
@@ -126,6 +128,7 @@ const ko: Texts = {
   skipped: (duration) => `보이는 이벤트가 없는 ${duration} 줄임`,
   hidden: '답하면 이어져요',
   computing: '계산하는 중',
+  sketched: '가까이 가면 자세히 보여요',
   leaders: '리더',
   you: '나',
   branch: (name) => `갈래 ${name}`,

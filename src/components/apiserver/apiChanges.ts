@@ -3,6 +3,7 @@ import type { EntityId, EventId, SimEvent } from '../../kernel/types';
 import type { ApiRequest, ApiResponse, Method } from '../../kube/api';
 import type { KubeObject } from '../../kube/types';
 import type { Past } from '../contract';
+import { runIndex } from '../noted';
 import { kindAt } from './kinds';
 import type { Kind } from './kinds/kind';
 import { infoOf } from './sim/requestInfo';
@@ -28,8 +29,6 @@ export interface Change {
 }
 
 interface Known {
-  /** Events that have been looked at. */
-  read: number;
   /** Events in which requests were sent, by their ids. */
   readonly sent: Map<string, EventId>;
   /** Requests without an answer that ask for a change. */
@@ -38,13 +37,15 @@ interface Known {
   readonly changes: Map<string, Change[]>;
 }
 
-/** The past stays as it is, so only what is new of a run is read. */
-const runs = new WeakMap<Past, Known>();
+const knownOf = runIndex(
+  (): Known => ({ sent: new Map(), open: new Map(), changes: new Map() }),
+  read,
+);
 
 /** What was done to an object in the first `step` events, and was not refused. */
 export function changesOf(history: Past, step: number, object: string): readonly Change[] {
   return (
-    knownOf(history, step)
+    knownOf(history)
       .changes.get(object)
       ?.filter(({ told }) => told < step) ?? []
   );
@@ -58,7 +59,7 @@ export function decisionOf(
   history: Past,
   { decided, client }: Change,
 ): { readonly event: EventId; readonly because: string } {
-  const { sent } = knownOf(history, decided);
+  const { sent } = knownOf(history);
   for (let id: EventId | undefined = decided; id !== undefined; ) {
     const event = history.event(id);
     if (event === undefined || event.to !== client) break;
@@ -70,21 +71,6 @@ export function decisionOf(
     id = isAnswer ? sent.get((event.body as ApiResponse).id) : event.causes.at(-1);
   }
   return { event: decided, because: '' };
-}
-
-function knownOf(history: Past, step: number): Known {
-  const known = runs.get(history) ?? {
-    read: 0,
-    sent: new Map(),
-    open: new Map(),
-    changes: new Map(),
-  };
-  runs.set(history, known);
-  for (; known.read < step; known.read += 1) {
-    const event = history.event(known.read);
-    if (event !== undefined) read(known, event);
-  }
-  return known;
 }
 
 function read({ sent, open, changes }: Known, { id, kind, body, causes }: SimEvent): void {

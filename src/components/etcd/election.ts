@@ -1,5 +1,6 @@
 import type { SimEvent } from '../../kernel/types';
-import type { Moment, Past } from '../contract';
+import type { Moment } from '../contract';
+import { eventsThat } from '../noted';
 import { memberIn, memberName } from './members';
 import { majority, voterIds } from './raft/commit';
 import type { ElectionView } from './types';
@@ -8,17 +9,17 @@ import type { ElectionView } from './types';
  * The newest election with all its votes, those included that came when it was won already: a leader forgets who has
  * voted for it. null = nobody has asked so far.
  */
-export function newestElection({ history, world, step }: Moment): ElectionView | null {
-  const stood = newestCandidacies(history, step);
+export function newestElection(moment: Moment): ElectionView | null {
+  const { world } = moment;
+  const events = ofElections(moment);
+  const stood = newestCandidacies(events);
   const newest = stood.at(-1);
   const member = newest === undefined ? null : memberIn(world, newest.name);
   if (newest === undefined || member === null) return null;
   const candidates = stood.map(({ name, term, since }) => {
     const votes = new Set<string>();
     let isWon = false;
-    for (let id = since; id < step; id += 1) {
-      const event = history.event(id);
-      if (event === undefined) break;
+    for (const event of events.slice(since)) {
       const from = voterIn(event, name, term);
       if (from !== null) votes.add(from);
       isWon ||= hasRole(event, 'leader', name);
@@ -30,13 +31,19 @@ export function newestElection({ history, world, step }: Moment): ElectionView |
   return { kind: 'election', id: 'election', term, places, needed: majority(places), candidates };
 }
 
-/** The newest, and before it those of the same term. */
-function newestCandidacies(history: Past, step: number) {
+const ofElections = eventsThat(
+  ({ body, notes }) =>
+    body.type === 'VoteResp' ||
+    notes.some(({ reason }) => reason === 'role' || reason === 'ballot'),
+);
+
+/** The newest, and before it those of the same term; `since` is a place among the events. */
+function newestCandidacies(events: readonly SimEvent[]) {
   const stood: { name: string; term: number; since: number }[] = [];
-  for (let since = step - 1; since >= 0; since -= 1) {
-    const note = history
-      .event(since)
-      ?.notes.find(({ reason, data }) => reason === 'role' && data.to === 'candidate');
+  for (let since = events.length - 1; since >= 0; since -= 1) {
+    const note = events[since]?.notes.find(
+      ({ reason, data }) => reason === 'role' && data.to === 'candidate',
+    );
     if (note === undefined) continue;
     const term = Number(note.data.term);
     if (term !== (stood[0]?.term ?? term)) break;

@@ -5,7 +5,7 @@ import type { ClusterWorld, Moment, Past } from '../contract';
 import { type Explanation, explanation, type Reason as ReasonOf, short } from '../explanation';
 import { sidesOf } from '../network/sim/faults';
 import { lastNoted } from '../noted';
-import { foremost, memberId, memberIn, membersIn } from './members';
+import { foremost, memberIn, membersIn } from './members';
 import { majority, voterIds, whyNotCommitted } from './raft/commit';
 import { isMember, NO_MEMBERS } from './raft/configuration';
 import { hasEntry, termAt } from './raft/log';
@@ -542,15 +542,14 @@ function fromNote({ reason, about: who, data }: Note, acks: () => readonly Reaso
  * that appended it; null when the member never held it up to then.
  */
 function originOfEntry(history: Past, step: number, member: string, index: number): number | null {
-  for (let id = step - 1; id >= 0; id -= 1) {
-    const event = history.event(id);
-    if (event === undefined || event.to !== memberId(member)) continue;
-    const isOrigin = event.notes.some(
-      ({ reason, data }) =>
-        (reason === 'commit' && Number(data.from) < index && index <= Number(data.to)) ||
-        (reason === 'append' && Number(data.first) <= index && index <= Number(data.last)),
-    );
-    if (isOrigin) return id;
-  }
-  return null;
+  const isIn = (first: number, last: unknown) => first <= index && index <= Number(last);
+  const committed = lastNoted(history, step, 'commit', member, ({ data }) =>
+    isIn(Number(data.from) + 1, data.to),
+  );
+  const appended = lastNoted(history, step, 'append', member, ({ data }) =>
+    isIn(Number(data.first), data.last),
+  );
+  return committed === null || appended === null
+    ? (committed ?? appended)
+    : Math.max(committed, appended);
 }

@@ -13,6 +13,7 @@ import { membersIn, newestStore } from '../../etcd/members';
 import { historiesIn, type Mvcc, newest, prefixInterval } from '../../etcd/mvcc/keys';
 import type { KubectlState } from '../../kubectl/types';
 import { isCut } from '../../network/sim/state';
+import { eventsThat } from '../../noted';
 import { controlledBy, known } from '../sim/machinery/caches';
 import { isActive } from '../sim/machinery/pods';
 import { type Controller, ROUND } from '../sim/machinery/syncing';
@@ -339,15 +340,19 @@ interface Stretch {
   to: Micros | null;
 }
 
+const isElected = ({ notes }: SimEvent) => notes.some(({ reason }) => reason === 'elected');
+const isOver = ({ body }: SimEvent) => ['STOP', 'EXIT', 'FLAGS'].includes(body.type);
+const turnsIn = eventsThat(
+  (event) => event.to.startsWith('controllers/') && (isElected(event) || isOver(event)),
+);
+
 export function managersAt(moment: Moment, chain: Chain | null): ManagersView {
   const turns: Stretch[] = [];
-  for (const { id, at, to, body, notes } of moment.history.all()) {
-    if (id >= moment.step) break;
-    if (!to.startsWith('controllers/')) continue;
+  for (const event of turnsIn(moment)) {
+    const { at, to } = event;
     const copy = to.slice(to.indexOf('/') + 1);
-    if (notes.some(({ reason }) => reason === 'elected')) turns.push({ copy, from: at, to: null });
-    if (['STOP', 'EXIT', 'FLAGS'].includes(body.type))
-      for (const turn of turns) if (turn.copy === copy) turn.to ??= at;
+    if (isElected(event)) turns.push({ copy, from: at, to: null });
+    if (isOver(event)) for (const turn of turns) if (turn.copy === copy) turn.to ??= at;
   }
   const pod = statesOf<KubectlState>(moment, 'kubectl')
     .flatMap(({ files }) => [...files.values()].map(({ read }) => read))
