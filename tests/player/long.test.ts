@@ -1,0 +1,158 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { growthOf, weigh } from '../../src/cli/bench/memory';
+import { BOUNDS } from '../../src/player/bounds';
+import { History } from '../../src/player/history';
+import { InProcessPlayer } from '../../src/player/inProcess';
+import type { Queries, QueryName, RunView, SeekTarget } from '../../src/player/types';
+import { readDocument } from '../../src/scenario/read';
+import type { RunInput } from '../../src/scenario/types';
+
+const IS_FULL = process.env.ORRERY_FULL === '1';
+const MINUTE = 60_000_000;
+
+function inputOf(cluster: object, timeline: readonly object[]): RunInput {
+  const metadata = { name: 'long', title: 'long' };
+  const head = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata };
+  const read = readDocument({ ...head, until: '70m', cluster, timeline });
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
+  return { scenario: read.scenario, seed: 1, actions: [] };
+}
+
+/** One that holds a run whole, and one that forgets all it may. */
+function pair() {
+  const whole = new InProcessPlayer({ ...BOUNDS, bytesWhole: Number.POSITIVE_INFINITY });
+  const long = new InProcessPlayer({ ...BOUNDS, bytesWhole: 0, bytesHeld: 1 });
+  return {
+    whole,
+    long,
+    async load(input: RunInput) {
+      await whole.load(input);
+      await long.load(input);
+    },
+    async seek(to: SeekTarget) {
+      const frame = await long.seek(to);
+      expect(frame).toEqual(await whole.seek(to));
+      return frame;
+    },
+    async ask<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']) {
+      const answer = await long.query(name, ask);
+      expect(answer).toEqual(await whole.query(name, ask));
+      return answer;
+    },
+  };
+}
+
+describe('a run that is too long to be held', () => {
+  const input = inputOf(
+    {
+      etcd: { members: 3, heartbeat: '1s', election: '10s' },
+      clients: [{ name: 'c', member: 'e1', loop: 'open', every: '5s' }],
+    },
+    [
+      {
+        at: '5m',
+        do: 'partition',
+        groups: [['e1'], ['e2', 'e3']],
+      },
+      { at: '6m', do: 'heal' },
+    ],
+  );
+  const { whole, long, load, seek, ask } = pair();
+  let replayed = 0;
+  beforeAll(async () => {
+    History.onReplayed = () => (replayed += 1);
+    await load(input);
+    return () => (History.onReplayed = () => {});
+  });
+
+  it('computes again what it has forgotten, and shows the same there', async () => {
+    expect(replayed).toBe(0);
+    await seek({ at: 35 * MINUTE });
+    expect(replayed).toBeGreaterThan(0);
+    for (const to of ['next', 'previous', 'previousRaw', { at: 5.5 * MINUTE }] as const) {
+      await seek(to);
+      await ask('fingerprint', {});
+    }
+  });
+
+  it('tells everything around the cursor, and says where it does not', async () => {
+    const { at } = await seek({ at: 30 * MINUTE });
+    const [told, all] = [await long.query('timeline', {}), await whole.query('timeline', {})];
+    const { from = 0, to = 0 } = told.detailed ?? {};
+    expect([from < at, at < to, to < told.end]).toEqual([true, true, true]);
+    const near = ({ events }: typeof all) =>
+      events.filter((event) => event.visible && event.at > from && event.at < to);
+    expect(near(told)).toEqual(near(all));
+    expect(told.events.length).toBeLessThan(all.events.filter((one) => one.visible).length / 2);
+    const deeds = ({ events }: typeof all) => events.filter(({ shape }) => shape === 'user');
+    expect(deeds(all)).not.toEqual([]);
+    expect(deeds(told)).toEqual(deeds(all));
+    expect([told.bands, told.cuts]).toEqual([all.bands, all.cuts]);
+  });
+
+  it('answers a question about all of its past in turns', async () => {
+    await seek('end');
+    const order: string[] = [];
+    const notes = ask('notes', { reason: 'answer' }).finally(() => order.push('notes'));
+    await ask('event', { id: 0 }).finally(() => order.push('event'));
+    expect((await notes).length).toBeGreaterThan(800);
+    expect(order).toEqual(['event', 'notes']);
+  });
+
+  it.runIf(IS_FULL)('finds the same breakpoints and transitions', async () => {
+    await seek('end');
+    expect(await ask('breaks', { specs: [{ kind: 'leader' }] })).not.toEqual([]);
+    await ask('chart', { entity: 'etcd/e1' });
+  });
+
+  it('tells the page when the cursor has brought other events into the timeline', async () => {
+    const heard: RunView[] = [];
+    const listener = { onGrown: (run: RunView) => heard.push(run), onRestarted: () => {} };
+    await long.open(input, { at: 'start', branch: 'A', others: {}, breaks: [] }, listener);
+    await long.seek({ at: 50 * MINUTE });
+    expect(heard.at(-1)?.timelines.A?.detailed?.to).toBeGreaterThan(50 * MINUTE);
+  });
+
+  it.runIf(IS_FULL)('has the same branches', async () => {
+    const action = input.scenario.timeline[0]?.action;
+    if (action === undefined) throw new Error('it has a cut');
+    await load({ ...input, actions: [{ at: 31 * MINUTE, action }] });
+    await seek({ at: 33 * MINUTE });
+    await ask('traceHash', {});
+    expect(await ask('diverge', { actions: [] })).not.toBeNull();
+  });
+});
+
+describe.runIf(IS_FULL)('hours', { timeout: 900_000 }, () => {
+  it('of Kubernetes answer the same when they are forgotten', async () => {
+    const { load, seek, ask } = pair();
+    const scale = {
+      do: 'kubectl',
+      command: 'kubectl create deployment web --image=nginx --replicas=3',
+    };
+    await load(inputOf({ nodes: 3, etcd: { members: 1 } }, [{ at: '20m', ...scale }]));
+    await seek({ at: 40 * MINUTE });
+    expect(await ask('kubeObject', { id: 'deployment/default/web' })).not.toBeNull();
+    expect(await ask('transcript', { tool: 'kubectl' })).toHaveLength(1);
+    await ask('explain', { selection: 'deployment/default/web' });
+  });
+
+  /** Megabytes an hour. A run that is held whole takes 71 and 89. */
+  it('eight of etcd at 100× take no more memory than two', async () => {
+    const weights = await weigh('etcd', 8);
+    expect(weights?.failure).toBeNull();
+    expect(weights?.played).toHaveLength(9);
+    expect(growthOf(weights?.computed ?? [])).toBeLessThan(1);
+    expect(growthOf(weights?.played ?? [])).toBeLessThan(1);
+  });
+
+  /** Not flat: etcd keeps 100,000 entries until its first snapshot, which is a day of leases. */
+  it('eight of Kubernetes take little more than the modelled cluster keeps itself', async () => {
+    const weights = await weigh('kubernetes', 8);
+    expect(weights?.failure).toBeNull();
+    expect(weights?.played).toHaveLength(9);
+    const own = growthOf(weights?.bare ?? []);
+    expect(growthOf(weights?.computed ?? [])).toBeLessThan(2 * own);
+    expect(growthOf(weights?.played ?? [])).toBeLessThan(own);
+  });
+});
