@@ -1,3 +1,5 @@
+// It draws a number when it is loaded, which no test may.
+import 'shell-quote';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { growthOf, weigh } from '../../src/cli/bench/memory';
 import { BOUNDS } from '../../src/player/bounds';
