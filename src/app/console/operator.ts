@@ -88,6 +88,8 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
   const { run, view, playback } = store.getState();
   if (run === null) return;
   const words = texts[view.lang];
+  // The clock of a command that is waited for is not the viewer's own. Waiting for it ends the following.
+  const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
   // What was pasted behind a refused line counted on it.
   const refuse = (message: string, remedy: string) =>
     seat.setState({ refused: { line: command.slice(0, 500), message, remedy }, waiting: [] });
@@ -124,8 +126,6 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
   seat.setState(({ cleared }) => ({ tool, cleared: cleared.filter((event) => event < step) }));
   if (stdin === undefined && openEditorFor(store, command)) return untilEdited(orrery);
 
-  // The clock of a command that is waited for is not the viewer's own.
-  const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
   isFollowing = false;
   const { at } = store.getState().instant;
   if (tool === 'kubectl' && isTyped && (at === 0 || at === endedAt))
@@ -145,15 +145,27 @@ async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<v
  * Returns the line that does not end in this run.
  */
 async function waitForLast(orrery: Orrery): Promise<string | null> {
-  const { session } = orrery;
-  const last = (await session.query('transcript', { tool: 'kubectl' })).at(-1);
-  if (!last?.isRunning || last.who !== '' || /\s(-[A-Za-z]*w|--watch\S*)(\s|$)/.test(last.line))
-    return null;
-  const end = await session.query('ending', { tool: 'kubectl', within: FOR_EVER });
-  if (end === null) return last.line;
+  const { store, session } = orrery;
+  if ((await runningLine(orrery)) === null) return null;
+  const [hasPlayed, hasFollowed] = [isPlaying(store.getState().playback), isFollowing];
+  // The clock stands while its end is asked for. Of a command that ended meanwhile the answer would be its beginning:
+  // the clock would go back there, and stand with the command still running.
   session.pause();
-  await jump(orrery, end);
-  return null;
+  await session.settled();
+  const line = await runningLine(orrery);
+  if (line === null) return null;
+  const end = await session.query('ending', { tool: 'kubectl', within: FOR_EVER });
+  if (end !== null) return jump(orrery, end).then(() => null);
+  if (hasFollowed) follow(orrery, 'kubectl');
+  else if (hasPlayed) session.play();
+  return line;
+}
+
+/** The viewer's last line of kubectl, if it has not ended and is no watch. */
+async function runningLine({ session }: Orrery): Promise<string | null> {
+  const last = (await session.query('transcript', { tool: 'kubectl' })).at(-1);
+  const isWatch = /\s(-[A-Za-z]*w|--watch\S*)(\s|$)/.test(last?.line ?? '');
+  return last?.isRunning && last.who === '' && !isWatch ? last.line : null;
 }
 
 /** The address takes a line up only when the clock has stood for a moment; until then a reload would lose it. */
