@@ -46,3 +46,40 @@ test.each([
     expect(store.getState().place).toMatchObject({ page: 'stage', notice });
   },
 );
+
+test.each([
+  ['nothing else happens', '', /^#\/s\/minority-leader\?t=4s/],
+  [
+    'a link is followed, of which the browser has not told yet',
+    'clicked',
+    /^#\/s\/first-election$/,
+  ],
+  ['the same link is opened once more', 'opened', /^#\/s\/minority-leader\?t=3s$/],
+])('while the address of a moment is being proved, %s', async (_, meanwhile, expected) => {
+  const hash = '#/s/minority-leader?t=3s';
+  const { store, session, library } = await stage(hash);
+  const location = { href: `http://orrery.test/${hash}`, hash };
+  const go = (_state: unknown, _title: string, to: unknown) =>
+    Object.assign(location, { hash: to });
+  const nothing = () => undefined;
+  const address = createAddress({
+    bar: {
+      location,
+      history: { pushState: go, replaceState: go },
+      addEventListener: nothing,
+      removeEventListener: nothing,
+    },
+    store,
+    session,
+    // The link is still being fetched when the proof comes: the stage has not changed by then.
+    library: new Proxy(library, { get: () => () => new Promise(nothing) }),
+  });
+  session.step({ at: 4_000_000 });
+  await session.settled();
+  address.keepMoment();
+  if (meanwhile === 'clicked') location.hash = '#/s/first-election';
+  if (meanwhile === 'opened') void address.open(hash, {});
+  // The same questions, asked later, are answered later.
+  await address.urlOf(await address.linkOfMoment());
+  expect(location.hash).toMatch(expected);
+});
