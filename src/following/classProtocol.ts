@@ -13,8 +13,9 @@ import { count, type Showing, short, showingSchema } from './showingSchema';
 
 export type { Showing };
 
+const numberSchema = v.object({ number: count });
 /** `showing` null = the class is over. */
-const stateSchema = v.object({ number: count, showing: v.nullable(showingSchema) });
+const stateSchema = v.object({ ...numberSchema.entries, showing: v.nullable(showingSchema) });
 const voteSchema = v.object({ voter: short, poll: short, choice: short });
 
 /** How many follow, and for each poll how many have chosen what. */
@@ -192,8 +193,8 @@ export interface Following {
   close(): Promise<void>;
 }
 
-/** `silent` = the broker is there, but the presenter is not. */
-export type FollowState = LineState | 'silent' | 'over';
+/** `silent` = the broker is there, but the presenter is not. `unreadable` = the presenter speaks, but as another version does. */
+export type FollowState = LineState | 'silent' | 'unreadable' | 'over';
 
 /** What all followers in one process have in common: a bench has a thousand, a phone one. */
 let lastOpened: { readonly text: string; readonly room: string } | null = null;
@@ -228,7 +229,8 @@ export function follow(
     if (next !== state) hear.line(next);
     state = next;
     clearTimeout(silence);
-    if (next === 'connected') silence = setTimeout(() => become('silent'), SILENCE);
+    if (next === 'connected' || next === 'unreadable')
+      silence = setTimeout(() => become('silent'), SILENCE);
   }
 
   const sayVote = () => line.say('votes', JSON.stringify({ voter, ...own }));
@@ -255,8 +257,12 @@ export function follow(
         for (const old of [...parts.keys()].slice(0, -16)) parts.delete(old);
         return pass();
       }
-      const said = signerOf(text) === room ? read(stateSchema, text.slice(192)) : null;
-      if (said === null || said.number <= newest) return;
+      // What strangers say is worth no word: they could else disturb a whole hall.
+      if (signerOf(text) !== room) return;
+      const body = text.slice(192);
+      if ((read(numberSchema, body)?.number ?? Number.POSITIVE_INFINITY) <= newest) return;
+      const said = read(stateSchema, body);
+      if (said === null) return become('unreadable');
       // Whoever was away, or has only just begun, has not heard what was voted.
       if (newest === 0 || said.number - newest > 1.5 * REPEAT) sayVote();
       newest = said.number;

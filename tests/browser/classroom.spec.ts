@@ -52,6 +52,26 @@ test('a speaker view and a phone follow the wall, whoever drives and whenever th
     await expect(wall.locator('.option.was')).toHaveCount(0);
   });
 
+  await test.step('a window that cannot be read is told of, until it can', async () => {
+    const notice = (page: Page) => page.getByRole('status').filter({ hasText: 'reload both' });
+    await wall.evaluate(
+      (room) => {
+        const channel = new BroadcastChannel(`orrery:${room}`);
+        for (const slide of [1, 2, 3]) channel.postMessage({ type: 'shown', slide });
+      },
+      new URL(link ?? '').searchParams.get('room'),
+    );
+    for (const page of [wall, speaker]) {
+      await expect(notice(page)).toHaveCount(1);
+      await expect(place(page)).toHaveText(/^3 of/);
+    }
+    await wall.keyboard.press('PageUp');
+    await expect(place(speaker)).toHaveText(/^2 of/);
+    await speaker.keyboard.press('PageDown');
+    await expect(place(wall)).toHaveText(/^3 of/);
+    for (const page of [wall, speaker]) await expect(notice(page)).toHaveCount(0);
+  });
+
   await wall.keyboard.press('Shift+S');
   await wall.getByLabel('Address of an MQTT broker').fill(host);
   await wall.keyboard.press('Enter');

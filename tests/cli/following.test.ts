@@ -1,5 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import mqtt from 'mqtt';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
@@ -44,11 +46,14 @@ function presenter(secret = newSecret()) {
 }
 
 function phone(room: string, voter: string) {
-  const heard = { links: [] as string[], line: '' as FollowState | '' };
+  const heard = { links: [] as string[], line: '' as FollowState | '', lines: [] as string[] };
   const own = follow(
     broker,
     { room, voter },
-    { line: (line) => Object.assign(heard, { line }), show: ({ link }) => heard.links.push(link) },
+    {
+      line: (line) => Object.assign(heard, { line }).lines.push(line),
+      show: ({ link }) => heard.links.push(link),
+    },
   );
   ends.push(own.close);
   return Object.assign(heard, own);
@@ -112,4 +117,30 @@ test('a phone counts once, with its last answer, and only for a question that wa
   phones[1]?.vote('asked', '2');
   phones[2]?.vote('never asked', '1');
   await soon(() => own.tally).toEqual({ present: 3, polls: { asked: { 2: 2 } } });
+});
+
+test("what the presenter says and cannot be read is told once, and a stranger's never", async () => {
+  const secret = newSecret();
+  const own = phone(roomOf(secret), 'a');
+  const { say } = await stranger(roomOf(secret));
+  const sign = (state: unknown, by = secret) => {
+    const [key, body] = [hexToBytes(by), JSON.stringify(state)];
+    const seal = [ed25519.getPublicKey(key), ed25519.sign(utf8ToBytes(body), key)];
+    return say('state', seal.map(bytesToHex).join('') + body);
+  };
+  await soon(() => own.line).toBe('connected');
+  await say('state', '{');
+  await sign({ number: 1, showing: 'forged' }, newSecret());
+  await sign({ number: 2, showing: showing('#/s/a') });
+  await soon(() => own.links).toEqual(['#/s/a']);
+  expect(own.lines).toEqual(['connected']);
+
+  const newer = { number: 3, showing: { slide: 7 } };
+  for (const state of [newer, { ...newer, number: 4 }, 'quite another form']) await sign(state);
+  await sign({ number: 5, showing: showing('#/s/b') });
+  // Said again by whoever has recorded it.
+  await sign(newer);
+  await sign({ number: 6, showing: showing('#/s/c') });
+  await soon(() => own.links).toEqual(['#/s/a', '#/s/b', '#/s/c']);
+  expect(own.lines).toEqual(['connected', 'unreadable', 'connected']);
 });

@@ -1,9 +1,9 @@
 import './classroom.css';
-import { useEffect, useState } from 'react';
+import { useContext, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { changeView, type Store } from '../../store/store';
-import { part } from '../../ui/later';
+import { part, Reload } from '../../ui/later';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
 import { Modal } from '../shell/Modal';
 import { brokerUrl, createRoom, pageWith, type Room } from './audience';
@@ -79,9 +79,15 @@ function Blocked({ link, onClose }: { readonly link: string; readonly onClose: (
 function Attendance({ room }: { readonly room: Room }) {
   const words = useClassWords();
   const { store } = useOrrery();
-  const { line, tally, round } = useStore(room.state);
+  const { line, tally, round, isGarbled } = useStore(room.state);
   const poll = useOrreryState((state) => pollOf(state, round));
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
+  if (isGarbled)
+    return (
+      <p className="class-count look" role="status">
+        {words.garbled}
+      </p>
+    );
   if (line === null || (line === 'connected' && !isLesson)) return null;
   const votes = Object.values(tally.polls[poll] ?? {}).reduce((sum, count) => sum + count, 0);
   const count = poll === '' ? words.following(tally.present) : words.answered(votes, tally.present);
@@ -117,6 +123,8 @@ function Follower({ room }: { readonly room: Room }) {
     ({ place, guesses }) => place.page === 'lesson' && guesses[place.step]?.state === 'guessed',
   );
   const leave = () => location.assign(`${pageWith({})}${location.hash}`);
+  // The address of a class is always asked of the server, which has the newest version.
+  const reload = useContext(Reload);
 
   if (broker === null || !hasBegun)
     return (
@@ -142,6 +150,11 @@ function Follower({ room }: { readonly room: Room }) {
               <button type="button" className="btn" onClick={leave}>
                 {words.leave}
               </button>
+              {line === 'unreadable' && (
+                <button type="button" className="btn primary" onClick={reload}>
+                  {words.reload}
+                </button>
+              )}
               {broker !== null && !isAllowed && (
                 <button
                   type="button"
@@ -164,6 +177,10 @@ function Follower({ room }: { readonly room: Room }) {
       {line === 'over' ? (
         <button type="button" className="link" onClick={leave}>
           {words.goAlone}
+        </button>
+      ) : line === 'unreadable' ? (
+        <button type="button" className="link" onClick={reload}>
+          {words.reload}
         </button>
       ) : (
         <button type="button" className="link" onClick={() => room.setAlone(!isAlone)}>

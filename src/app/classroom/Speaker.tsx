@@ -50,6 +50,7 @@ function Head({ room }: { readonly room: Room }) {
   const words = useClassWords();
   const { store } = useOrrery();
   const wall = useStore(room.state, (state) => state.wall);
+  const isGarbled = useStore(room.state, (state) => state.isGarbled);
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
   const isBlack = useOrreryState(({ view }) => view.isBlack);
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : -1));
@@ -58,11 +59,12 @@ function Head({ room }: { readonly room: Room }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another step begins
   const stepBegan = useMemo(() => Date.now(), [step, title]);
   const [planned, setPlanned] = useState(kept('planned') ?? '45');
+  const ofWall = wall === null ? words.noWall : isBlack ? words.isBlack : words.wallFollows;
   return (
     <header>
       <h1>{title ?? words.speaker}</h1>
-      <p role="status" data-line={wall === null || isBlack ? 'lost' : 'connected'}>
-        {wall === null ? words.noWall : isBlack ? words.isBlack : words.wallFollows}
+      <p role="status" data-line={wall === null || isBlack || isGarbled ? 'lost' : 'connected'}>
+        {isGarbled ? words.garbled : ofWall}
       </p>
       {wall !== null && (
         <button

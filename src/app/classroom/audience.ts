@@ -15,6 +15,8 @@ import { kept } from './tabMemory';
 export interface RoomState {
   /** The window that the class sees, as it last said; null = there is none. */
   readonly wall: Wall | null;
+  /** What another of the presenter's windows said last of some matter could not be read. */
+  readonly isGarbled: boolean;
   /** The first vote on a question, or the one after talking about it. */
   readonly round: 1 | 2;
   /** The class that this window leads or follows. */
@@ -69,6 +71,7 @@ export function createRoom(orrery: Orrery) {
   const asked = new URLSearchParams(location.search);
   const state = createStore<RoomState>()(() => ({
     wall: null,
+    isGarbled: false,
     round: 1,
     line: null,
     joinLink: '',
@@ -85,6 +88,8 @@ export function createRoom(orrery: Orrery) {
   let leading: Telling | null = null;
   let newest: Extract<Message, { type: 'shown' }> | null = null;
   let heard: Showing | null = null;
+  /** Matters of which the last message could not be read. */
+  const garbled = new Set<string>();
   const post = (message: Message) => channel?.postMessage(message);
   const order = (what: Order) => thread?.postMessage(what);
 
@@ -121,6 +126,12 @@ export function createRoom(orrery: Orrery) {
 
   function onMessage({ data }: MessageEvent<unknown>): void {
     const message = readMessage(data);
+    // Each matter mends by itself: a good message about the other one would else make the notice flicker.
+    if (message === null) garbled.add(Object(data).type === 'wall' ? 'wall' : 'shown');
+    else if (message.type === 'gone') garbled.clear();
+    else garbled.delete(message.type);
+    if (garbled.size > 0 !== state.getState().isGarbled)
+      state.setState({ isGarbled: garbled.size > 0 });
     switch (message?.type) {
       case 'hello':
         tellWall();
@@ -155,6 +166,7 @@ export function createRoom(orrery: Orrery) {
     if (channel !== null) return name;
     channel = new BroadcastChannel(`orrery:${name}`);
     channel.onmessage = onMessage;
+    channel.onmessageerror = onMessage;
     for (const type of ['keydown', 'pointerdown', 'hashchange'])
       addEventListener(type, drive, { capture: true });
     if (role !== 'own') post({ type: 'hello' });
