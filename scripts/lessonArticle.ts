@@ -3,6 +3,7 @@ import { texts as lessonTexts } from '../src/app/lesson/lessonTexts';
 import type { QuestionAnswer } from '../src/player/types';
 import type { Question, Scenario } from '../src/scenario/types';
 import type { Lang } from '../src/store/view';
+import { escaped } from '../src/ui/escaped';
 import { chooseFrom, type Facts, renderNarration } from '../src/ui/narration';
 import type { LessonFacts } from './lessonFacts';
 
@@ -52,10 +53,6 @@ const WORDS = {
     facts: '글에 나오는 이름과 숫자는 그 실행에서 가져왔어요.',
   },
 } as const;
-
-export function escaped(text: string): string {
-  return text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-}
 
 /** Throws where a sentence names what its run does not have. */
 function said(template: string, facts: Facts, lang: Lang): string {

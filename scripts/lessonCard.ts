@@ -2,7 +2,8 @@ import { createRequire } from 'node:module';
 import { Resvg, renderAsync } from '@resvg/resvg-js';
 import { type Element, Window } from 'happy-dom';
 import postcss from 'postcss';
-import { CARD, escaped } from './lessonArticle';
+import { escaped } from '../src/ui/escaped';
+import { CARD } from './lessonArticle';
 
 /**
  * The PNG that chats show of a lesson, without a browser. resvg knows neither custom properties nor the selectors of

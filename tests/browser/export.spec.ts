@@ -242,3 +242,15 @@ if (isFull) {
     expect(delaysOf(await taken(page, 'Video: GIF'))).toHaveLength(120);
   });
 }
+
+if (isFull)
+  test('a cluster without pods gives a table of its columns alone', async ({ page }) => {
+    await open(page, '#/s/playground?lang=en&t=10s');
+    await files(page);
+    const linesOf = async (name: RegExp) =>
+      (await taken(page, name)).toString().trim().split('\r\n');
+    expect(await linesOf(/pods.*: CSV$/i)).toEqual([
+      'namespace,pod,node,phase,ready,cpu requested (cores),memory requested (MiB),priority,image,labels',
+    ]);
+    expect((await linesOf(/nodes.*: CSV$/i))[1]).toMatch(/^[\w-]+,\w*,true,0,0,0,\d/);
+  });

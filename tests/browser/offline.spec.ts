@@ -97,6 +97,9 @@ test('installed below any path it reloads without a network, and outlives a depl
     await ready(page);
     expect(await fingerprint(page)).toBe(served);
     expect(await statusOf(page, 'class.json')).toBe(0);
+    await choose(page, 'Share');
+    await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
+    await page.keyboard.press('Escape');
   });
 
   await inFullRun('a page for previews leads to its lesson', async () => {

@@ -1,4 +1,5 @@
 import { nextTask } from '../../player/nextTask';
+import { escaped } from '../../ui/escaped';
 import { chooseFrom } from '../../ui/narration';
 import { texts as lessonTexts } from '../lesson/lessonTexts';
 import { stillsOf } from '../lesson/screening';
@@ -7,7 +8,7 @@ import { codeOf } from '../sharing/QrCode';
 import { isLocal, QR_MAX } from '../sharing/sharedLink';
 import looks from './handout.css?inline';
 import { type Asked, Drawn, type Script } from './lessonSlides';
-import { escaped, tag } from './stillBoxes';
+import { tag } from './stillBoxes';
 import { marksOf, typefaces } from './stillPicture';
 import { type Job, openStudio } from './studio';
 import { texts } from './texts';

@@ -34,11 +34,6 @@ function quoted(cell: string): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** Each record's names are the columns. */
-export function rowsOfRecords(records: readonly Exclude<Cell, string>[]): Rows {
-  return unfolded([[''], ...records.map((record) => [record])]);
-}
-
 /** Where nothing in it is a thing of the run, the lines that it says. */
 export function rowsOfMarks(part: HTMLElement): Rows {
   if (part.querySelector(MARKS) === null) {

@@ -1,3 +1,5 @@
+import { escaped } from '../../ui/escaped';
+
 /** The boxes of a page, their grounds and borders, as SVG. */
 
 export type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
@@ -141,17 +143,9 @@ export function tag(
 ): string {
   const said = Object.entries(attributes).map(([key, value]) => {
     if (value === undefined) return '';
-    const text = typeof value === 'number' ? `${+value.toFixed(2)}` : escaped(value);
-    return ` ${key}="${text.replaceAll('"', "'")}"`;
+    const text =
+      typeof value === 'number' ? `${+value.toFixed(2)}` : escaped(value.replaceAll('"', "'"));
+    return ` ${key}="${text}"`;
   });
   return `<${name}${said.join('')}${inside === '' ? '/>' : `>${inside}</${name}>`}`;
-}
-
-export function escaped(text: string): string {
-  // XML has no way to write most control characters.
-  return text
-    .replace(/[^\P{Cc}\n\t]/gu, '')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
 }

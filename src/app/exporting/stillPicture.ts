@@ -1,5 +1,6 @@
+import { escaped } from '../../ui/escaped';
 import { later } from '../../ui/later';
-import { type Box, colour, escaped, frame, tag } from './stillBoxes';
+import { type Box, colour, frame, tag } from './stillBoxes';
 
 /**
  * What stands on the page as an SVG that needs nothing of it: every look is written at its mark, the words and boxes

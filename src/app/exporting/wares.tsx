@@ -6,16 +6,7 @@ import { watchingIn } from '../lesson/watching';
 import { sharedLink } from '../sharing/sharedLink';
 import { fileOf, handoutOf, print } from './handout';
 import { type Script, Slide } from './lessonSlides';
-import {
-  csvOf,
-  frames,
-  jsonOf,
-  type Rows,
-  rowsOfMarks,
-  rowsOfRecords,
-  rowsOfTable,
-  TABLES,
-} from './sheetRows';
+import { csvOf, frames, jsonOf, type Rows, rowsOfMarks, rowsOfTable, TABLES } from './sheetRows';
 import { pngOf, type Still, stillOf } from './stillPicture';
 import { type Job, openStudio } from './studio';
 import { texts } from './texts';
@@ -154,9 +145,7 @@ export function clusterWares(orrery: Orrery, lang: Lang): Ware[] {
     ...(['pods', 'nodes', 'events'] as const).map((name) => ({
       title: words[name],
       name,
-      files: tables(async () =>
-        rowsOfRecords((await orrery.session.query('schedulingSheets', {}))[name]),
-      ),
+      files: tables(async () => (await orrery.session.query('schedulingSheets', {}))[name]),
     })),
     { title: words.verdicts, name: 'verdicts', files: tables(verdicts) },
   ];
@@ -167,15 +156,15 @@ export function runWares({ store, session }: Orrery, lang: Lang): Ware[] {
   const words = texts[lang];
   async function timeline(): Promise<Rows> {
     await session.computed();
-    const records = (store.getState().run?.timeline.events ?? [])
+    const rows = (store.getState().run?.timeline.events ?? [])
       .filter(({ visible }) => visible)
-      .map(({ at, lane, entities: [object], label }) => ({
-        seconds: at / 1e6,
-        lane,
-        object,
-        what: label,
-      }));
-    return rowsOfRecords(records);
+      .map(({ at, lane, entities: [object], label }) => [
+        String(at / 1e6),
+        lane ?? '',
+        object ?? '',
+        label,
+      ]);
+    return [['seconds', 'lane', 'object', 'what'], ...rows];
   }
   /** In portions: a worker that is silent for seconds counts as gone. */
   async function trace({ signal, tell }: Job): Promise<Blob> {

@@ -9,7 +9,7 @@ import { Notice } from '../shell/Notice';
 import { Chapters } from './Chapters';
 import { ChapterView } from './ChapterView';
 import { BeginButton, FirstPicture, TypedBeginning } from './FirstPicture';
-import { HomeBar } from './HomeBar';
+import { HomeBar, Readiness } from './HomeBar';
 import { lessonToGoOn } from './lessonPath';
 import type { CatalogueEntry } from './library';
 import { NoteView } from './NoteView';
@@ -160,6 +160,7 @@ function Jumps({
       <button type="button" className="btn" aria-pressed={isNote} onClick={onNote}>
         {say('jump.note')}
       </button>
+      <Readiness isDoor />
       {hasProgress && !canStore() && (
         <p className="look" role="status">
           {say('home.notKept')}

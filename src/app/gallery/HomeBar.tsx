@@ -3,9 +3,13 @@ import '../../ui/styles/acting.css';
 import { useState } from 'react';
 import { changeView } from '../../store/store';
 import { otherLang, type Theme } from '../../store/view';
+import { part } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useHomeSay } from './texts';
+
+/** In the bar, where it can grow without moving anything; on a phone in the foot. */
+export const Readiness = part(() => import('../offline/Readiness'));
 
 export function HomeBar() {
   const say = useHomeSay();
@@ -16,6 +20,7 @@ export function HomeBar() {
         <Mark />
         Orrery
       </h1>
+      <Readiness isDoor />
       <button
         type="button"
         className="home-find"

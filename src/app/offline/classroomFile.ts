@@ -1,3 +1,4 @@
+import { escaped } from '../../ui/escaped';
 import { type Contents, isSource, type Label, relink } from './contents';
 import { fetchContents } from './keeping';
 import { offlineTexts } from './offlineTexts';
@@ -80,7 +81,7 @@ function documentOf({ loader, icon }: Contents, label: Label, packed: string): s
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');
-  const site = location.href.replace(/[?#].*/s, '').replaceAll('&', '&amp;');
+  const site = escaped(location.href.replace(/[?#].*/s, ''));
   const { en, ko } = offlineTexts;
   // The loader comes before the data, so that it can speak of a file that was cut off.
   return `<!doctype html>

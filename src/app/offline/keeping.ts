@@ -13,7 +13,11 @@ const HOUR = 3_600_000;
 
 const version = document.querySelector<HTMLMetaElement>('meta[name="version"]')?.content ?? '';
 
-export const keeping = createStore<Keeping>()(() => (canKeep() ? 'notYet' : 'unable'));
+export const keeping = createStore<Keeping>()(() => {
+  if (!canKeep()) return 'unable';
+  // A worker serves a page only once it has stored all of it.
+  return navigator.serviceWorker.controller === null ? 'notYet' : 'ready';
+});
 
 let watched: ServiceWorkerRegistration | null = null;
 
@@ -41,8 +45,9 @@ export async function keepUnasked(store: Store, savesData: boolean): Promise<voi
 
 /** Ends when everything is kept or cannot be; never rejects. What a failed attempt has fetched is not fetched again. */
 export async function keep(store: Store): Promise<void> {
-  if (keeping.getState() !== 'notYet' && keeping.getState() !== 'failed') return;
-  keeping.setState('fetching');
+  const state = keeping.getState();
+  if (state === 'unable' || state === 'fetching' || watched !== null) return;
+  if (state !== 'ready') keeping.setState('fetching');
   try {
     const registration = await navigator.serviceWorker.register('sw.js');
     const first = registration.active ?? registration.waiting ?? registration.installing;

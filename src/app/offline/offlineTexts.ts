@@ -26,6 +26,7 @@ export const offlineTexts = {
       unable:
         'Cannot be stored for offline use here: that takes HTTPS and a window that may store data.',
     },
+    readiness: { ready: 'Works offline', fetching: 'Storing for offline…', not: 'Needs a network' },
     keep: 'Store now',
     newVersion: 'A new version is ready.',
     reload: 'Reload here',
@@ -61,6 +62,7 @@ export const offlineTexts = {
       unable:
         '여기서는 오프라인용으로 저장할 수 없어요. HTTPS와 데이터를 저장할 수 있는 창이 필요해요.',
     },
+    readiness: { ready: '오프라인 준비됨', fetching: '오프라인 준비 중…', not: '네트워크 필요' },
     keep: '지금 저장',
     newVersion: '새 버전이 준비됐어요.',
     reload: '이 자리에서 새로 고침',

@@ -2,6 +2,7 @@ import './share.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
+import { escaped } from '../../ui/escaped';
 import { part } from '../../ui/later';
 import { printNumber, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -24,6 +25,7 @@ import { texts, type What } from './texts';
 
 const whats: readonly What[] = ['moment', 'run', 'file', 'along'];
 
+const Readiness = part(() => import('../offline/Readiness'));
 const TakeAlong = part(() => import('../exporting/TakeAlong'));
 
 /** Passing on what is on the stage: as a link of this moment, of the whole run, or as a file. */
@@ -56,6 +58,7 @@ export default function ShareDialog() {
             >
               {words.classroom}
             </button>
+            <Readiness />
           </p>
         </>
       )}
@@ -330,12 +333,4 @@ export function markdownOf(url: string, title: string): string {
 export function iframeOf(url: string, title: string): string {
   const src = url.replace('#', '?mode=embed#');
   return `<iframe src="${escaped(src)}" title="${escaped(title)}" width="960" height="640" loading="lazy" allowfullscreen></iframe>`;
-}
-
-function escaped(text: string): string {
-  return text
-    .replaceAll('&', '&amp;')
-    .replaceAll('"', '&quot;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
 }

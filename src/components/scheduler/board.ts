@@ -250,9 +250,9 @@ export function profiles(moment: Moment, ask: About & { readonly sides: readonly
 export function sheets(moment: Moment, _: object) {
   const objects = storedAt(moment);
   const pods = objects.filter(isPod);
-  const amounts = (what: string, { cpu = 0, memory = 0 }: Amounts) => ({
-    [`cpu ${what} (cores)`]: cpu / 1_000,
-    [`memory ${what} (MiB)`]: memory / 2 ** 20,
+  const amounts = <T>(what: string, of: (thing: T) => Amounts) => ({
+    [`cpu ${what} (cores)`]: (thing: T) => (of(thing).cpu ?? 0) / 1_000,
+    [`memory ${what} (MiB)`]: (thing: T) => (of(thing).memory ?? 0) / 2 ** 20,
   });
   const written = (labels = {}) =>
     Object.entries(labels)
@@ -260,56 +260,62 @@ export function sheets(moment: Moment, _: object) {
       .join(' ');
   const isReady = ({ status }: Pod | Node) =>
     status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
+  const podsOn = ({ metadata }: Node) =>
+    pods.filter(
+      ({ spec, status }) =>
+        spec.nodeName === metadata.name && !/^(Succeeded|Failed)$/.test(status.phase ?? ''),
+    );
+  const events = objects
+    .filter((one): one is KubeEvent => one.kind === 'Event')
+    // The store has them by name.
+    .sort((a, b) => Number(firstSeen(a) > firstSeen(b)) - Number(firstSeen(a) < firstSeen(b)));
+  const nodes = objects.filter((one): one is Node => one.kind === 'Node');
   return {
-    events: objects
-      .filter((one): one is KubeEvent => one.kind === 'Event')
-      .map((event) => ({
-        time: firstSeen(event),
-        from: event.source.component ?? event.reportingComponent,
-        object: `${event.involvedObject.kind?.toLowerCase()}/${event.involvedObject.name}`,
-        type: event.type,
-        reason: event.reason,
-        count: event.series?.count ?? event.count ?? 1,
-        message: event.message,
-      }))
-      // The store has them by name.
-      .sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time)),
-    pods: pods.map((pod) => ({
-      namespace: pod.metadata.namespace,
-      pod: pod.metadata.name,
-      node: pod.spec.nodeName,
-      phase: pod.status.phase,
-      ready: isReady(pod),
-      ...amounts('requested', requestsOf(pod).requests),
-      priority: priorityOf(pod),
-      image: pod.spec.containers[0]?.image,
-      labels: written(pod.metadata.labels),
-    })),
-    nodes: objects
-      .filter((one): one is Node => one.kind === 'Node')
-      .map((node) => {
-        const { name, labels } = node.metadata;
-        const own = pods.filter(
-          ({ spec, status }) =>
-            spec.nodeName === name && !/^(Succeeded|Failed)$/.test(status.phase ?? ''),
-        );
-        return {
-          node: name,
-          zone: labels?.[ZONE],
-          ready: isReady(node),
-          pods: own.length,
-          ...amounts(
-            'requested',
-            own.reduce((sum, pod) => plus(sum, requestsOf(pod).requests), {}),
-          ),
-          ...amounts('allocatable', allocatableOf(node)),
-          taints: node.spec.taints
-            ?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
-            .join(' '),
-          labels: written(labels),
-        };
-      }),
+    events: sheet(events, {
+      time: firstSeen,
+      from: (event) => event.source.component ?? event.reportingComponent,
+      object: ({ involvedObject: { kind, name } }) => `${kind?.toLowerCase()}/${name}`,
+      type: (event) => event.type,
+      reason: (event) => event.reason,
+      count: (event) => event.series?.count ?? event.count ?? 1,
+      message: (event) => event.message,
+    }),
+    pods: sheet(pods, {
+      namespace: (pod) => pod.metadata.namespace,
+      pod: (pod) => pod.metadata.name,
+      node: (pod) => pod.spec.nodeName,
+      phase: (pod) => pod.status.phase,
+      ready: isReady,
+      ...amounts('requested', (pod: Pod) => requestsOf(pod).requests),
+      priority: priorityOf,
+      image: (pod) => pod.spec.containers[0]?.image,
+      labels: (pod) => written(pod.metadata.labels),
+    }),
+    nodes: sheet(nodes, {
+      node: (node) => node.metadata.name,
+      zone: (node) => node.metadata.labels?.[ZONE],
+      ready: isReady,
+      pods: (node) => podsOn(node).length,
+      ...amounts('requested', (node: Node) =>
+        podsOn(node).reduce((sum, pod) => plus(sum, requestsOf(pod).requests), {}),
+      ),
+      ...amounts('allocatable', allocatableOf),
+      taints: (node) =>
+        node.spec.taints
+          ?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
+          .join(' '),
+      labels: (node) => written(node.metadata.labels),
+    }),
   };
+}
+
+/** The names of the columns, also where there is nothing, then a row for each thing. */
+function sheet<T>(
+  things: readonly T[],
+  columns: Record<string, (thing: T) => unknown>,
+): string[][] {
+  const row = (thing: T) => Object.values(columns).map((cell) => String(cell(thing) ?? ''));
+  return [Object.keys(columns), ...things.map(row)];
 }
 
 /** null = there is no such pod, or no scheduler at all. */
