@@ -121,7 +121,15 @@ test('a handout asks first and answers overleaf, on paper and as a file', async 
   expect(answers).toContain('#/s/minority-leader?lang=en');
   expect(file).toContain('aria-label="They elect');
 
+  // Nobody can close the browser's own dialog, and newer Chromiums make no PDF while it is open.
+  const printed = page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        window.print = () => resolve(document.querySelector('#handout') !== null);
+      }),
+  );
   await page.getByRole('button', { name: /: Print$/ }).click();
+  expect(await printed).toBe(true);
   await expect(page.getByRole('dialog')).toContainText('print dialog');
   // Letter is shorter: the second question and its stills get a page of their own there.
   for (const [format, pages] of Object.entries(isFull ? { A4: 4, Letter: 5 } : { A4: 4 })) {
