@@ -168,7 +168,7 @@ lesson:
         ko: "분할이 오고 보니 “CA”는 CP였어요."
     noteRef: E3
   - stop: { moment: silent, plus: 3ms }
-    show: [first, names, owners, writers, values, answers]
+    show: [first, names, owners, writers, aboard, values, answers]
     clauses:
       - en: "Only the writer on n1 itself noticed nothing:"
         ko: "아무 일 없던 것은 n1에서 바로 쓰는 쪽뿐이에요."

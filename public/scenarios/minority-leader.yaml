@@ -61,7 +61,8 @@ timeline:
       key: x,
       value: 2,
     }
-  - { when: { commit: { label: x=2 } }, plus: 150ms, name: heal, do: heal }
+  # Where somebody has stopped a member, x=2 may never be committed: the network heals all the same.
+  - { when: { commit: { label: x=2 }, orAt: 8s }, plus: 150ms, name: heal, do: heal }
 moments:
   ready: { when: { leader: { members: [e1], known: majority }, after: hand-over }, plus: 900ms }
   told-ok:

@@ -170,6 +170,8 @@ export interface Condition {
   readonly atLeast?: number;
   readonly atMost?: number;
   readonly contains?: string;
+  /** From this time on, in microseconds, the condition holds whatever has happened. */
+  readonly orAt?: number;
   /** Only what comes after this named action or moment counts; '' = from the start. */
   readonly after: string;
 }

@@ -24,7 +24,10 @@ export interface LinkView {
   /** Number of events delivered; wins over `t`. */
   readonly k?: number;
   readonly seed?: number;
+  /** Screen of the lesson, from 1: an answer counts as one of its own. */
   readonly step?: number;
+  /** The step as the page numbers it, `4`; `4a` is the answer to its question. Wins over `step`. */
+  readonly number?: string;
   /** Panels from left to right. */
   readonly panels?: readonly string[];
   /** The view in front, of a panel that has several. */
@@ -75,6 +78,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('t', view.t === undefined ? undefined : `${view.t / 1_000_000}s`);
   add('k', view.k?.toString());
   add('seed', view.seed?.toString());
+  add('n', view.number);
   add('step', view.step?.toString());
   add('p', view.panels?.join(','));
   add('tab', view.tab);
@@ -226,6 +230,11 @@ const FIELDS: Readonly<Record<string, Field>> = {
   t: { name: 't', read: readSeconds, help: 'write a time such as 4.106s' },
   k: { name: 'k', read: whole(10_000_000), help: 'write the number of an event' },
   seed: { name: 'seed', read: whole(4_294_967_295), help: 'write a whole number up to 4294967295' },
+  n: {
+    name: 'number',
+    read: (text) => (/^\d{1,2}[a-z]?$/.test(text) ? text : null),
+    help: 'write the number of a step, such as 4, or 4a for its answer',
+  },
   step: { name: 'step', read: whole(99), help: 'write the number of a step' },
   p: {
     name: 'panels',

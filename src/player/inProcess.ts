@@ -36,6 +36,7 @@ const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
   'timeline',
   'trace',
   'traceHash',
+  'whatIf',
 ]);
 
 /** Milliseconds. Short runs come at once and whole: nobody sees a timeline that grows for three frames. */

@@ -49,7 +49,8 @@ type Own =
   | 'trace'
   | 'traceHash'
   | 'transcript'
-  | 'way';
+  | 'way'
+  | 'whatIf';
 export type Inquiry = Own | keyof Questions;
 
 export async function inquire(
@@ -173,6 +174,7 @@ const inquiries: {
     return { hash: hasher.digest(), events: history.length };
   },
   way: ({ history, step }) => ({ way: wayTo(history, step) }),
+  whatIf: async (...asked) => (await import('./supposing')).whatIf(...asked),
 };
 
 /** What the first component says that has something to say. */

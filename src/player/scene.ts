@@ -15,7 +15,7 @@ import type { Scene, SceneFlight, ScenePoint } from './types';
  * which something that matters happens. How long each of them stands on screen is `paced.ts`' business.
  */
 
-interface Instant {
+export interface Instant {
   readonly at: number;
   /** Events delivered by then. */
   readonly step: number;
@@ -105,7 +105,7 @@ function beginningOf(
   return given === undefined ? null : resolveMoment(history, given);
 }
 
-function flightsIn(
+export function flightsIn(
   history: History,
   from: Instant,
   to: Instant,
@@ -200,7 +200,7 @@ function ascending(instants: readonly Instant[]): Instant[] {
 }
 
 /** The first with all objects, each other one with what has changed. Messages on their way are drawn from `flights`. */
-function withObjects(
+export function withObjects(
   history: History,
   points: readonly Instant[],
   components: readonly Answers[],

@@ -170,6 +170,28 @@ export interface SceneFlight {
   readonly reached: number;
 }
 
+/** One way in which a lesson's run goes on from an instant, and how things stand at its end. */
+export interface Future {
+  readonly scene: Scene;
+  /** What the scenario's timeline does meanwhile. */
+  readonly deeds: readonly UserAction['action'][];
+  /** Who takes itself for the leader; `after` = microseconds until it was elected, null = it led before. */
+  readonly leaders: readonly {
+    readonly name: string;
+    readonly after: number | null;
+    readonly hasMajority: boolean;
+  }[];
+  /** Whether a majority of the voters runs on one side of the network. */
+  readonly hasMajority: boolean;
+  /** The newest requests of the clients that the lesson draws, oldest first, and how many of all got “ok”. */
+  readonly requests: readonly {
+    readonly label: string;
+    readonly outcome: 'waiting' | 'ok' | 'failed' | 'unknown';
+  }[];
+  readonly answered: { readonly ok: number; readonly all: number };
+  readonly pods: { readonly ready: number; readonly all: number };
+}
+
 /** What the run answers to a lesson's question, with the numbers that explain it. */
 export type QuestionAnswer = { readonly facts: Readonly<Record<string, FactValue>> } & (
   | { readonly kind: 'choice'; readonly option: number }
@@ -295,6 +317,19 @@ export interface Queries extends OfComponents {
   doubts: { ask: Record<never, never>; answer: readonly LessonDoubt[] };
   /** What a step of the lesson (counted from 0) shows; null = it is told without a scene, or its moments never came. */
   scene: { ask: { readonly step: number }; answer: Scene | null };
+  /**
+   * What follows if a member of etcd is killed at an instant, and what follows in the lesson. Neither is shown beyond the
+   * `question` of that step (counted from 0; null = none is to be spared); `isHeld` = the branch ends early for it.
+   */
+  whatIf: {
+    ask: {
+      readonly at: number;
+      readonly step: number;
+      readonly member: string;
+      readonly question: number | null;
+    };
+    answer: { readonly stopped: Future; readonly lesson: Future; readonly isHeld: boolean };
+  };
   /** What a figure draws at the cursor besides the objects of the frame, by keys. */
   scenery: {
     ask: { readonly figure: string } & Elsewhere;

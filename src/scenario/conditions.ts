@@ -13,8 +13,10 @@ type Holds = (event: SimEvent, world: ClusterWorld) => boolean;
 
 /** `watched` = the components of the run, for conditions that look at its objects. */
 export function compileCondition(condition: Condition, watched: Watched): Holds {
-  const holds = compileKind(condition, watched);
-  const { after } = condition;
+  const own = compileKind(condition, watched);
+  const { after, orAt } = condition;
+  const holds: Holds =
+    orAt === undefined ? own : (event, world) => event.at >= orAt || own(event, world);
   if (after === '') return holds;
   return (event, world) => {
     const fired = world.script.fired[after];

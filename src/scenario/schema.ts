@@ -96,6 +96,7 @@ const condition = v.pipe(
     path: v.optional(path),
     ...comparisons,
     action: v.optional(name),
+    orAt: v.optional(duration),
     after: optionalName,
   }),
   v.check(

@@ -137,6 +137,7 @@ export class FixturePlayer implements Player {
       exported: { text: '', count: 0, leftOut: 0, kinds: [], namespaces: [] },
       fieldTable: { types: {}, kinds: [] },
       missed: [],
+      whatIf: null as never,
       doubts: [],
       transcript: [],
       ending: null,

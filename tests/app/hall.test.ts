@@ -17,8 +17,8 @@ import { stage } from './support/stage';
 
 /** What somebody does who stands before a class with a clicker. */
 
-async function withLeaderStopped() {
-  const on = await stage('#/s/minority-leader?step=6&p=raft');
+async function withLeaderStopped(step = 6) {
+  const on = await stage(`#/s/minority-leader?step=${step}&p=raft`);
   const left = on.store.getState().instant.at;
   changeView(on.store, { reducedMotion: true });
   await on.session.act([{ do: 'crash', target: 'e4' }]);
@@ -27,12 +27,16 @@ async function withLeaderStopped() {
 }
 
 describe("a branch of one's own", () => {
-  it('has no lesson, misses the heal, and counts the living', async () => {
-    const { store, session } = await withLeaderStopped();
+  it('misses what waits for a leader that never comes, but not the heal', async () => {
+    const { session } = await withLeaderStopped(4);
+    expect(await session.query('missed', {})).toEqual([
+      expect.objectContaining({ do: 'put', client: 'writer-2' }),
+    ]);
+  });
+
+  it('has no lesson, and counts the living', async () => {
+    const { store } = await withLeaderStopped();
     expect(isTold(store.getState())).toBe(false);
-    expect(await session.query('missed', {})).toContainEqual(
-      expect.objectContaining({ do: 'heal' }),
-    );
     const world = readWorld(store.getState().instant.objects);
     const { letters } = layoutGround(
       world,
@@ -49,7 +53,8 @@ describe("a branch of one's own", () => {
 
   it('keeps entries off the words when everybody asks for votes', async () => {
     const { store, session } = await withLeaderStopped();
-    session.step('end');
+    // The network heals behind it.
+    session.step({ at: 8_000_000 });
     await session.settled();
     const { objects, at } = store.getState().instant;
     const { members } = layoutRing({

@@ -514,7 +514,7 @@ test.describe('in the hall', () => {
     await page.keyboard.press('q');
     const code = page.getByRole('dialog').getByRole('img');
     const url = /http.+/.exec((await code.getAttribute('aria-label')) ?? '')?.[0] ?? '';
-    expect(url).toMatch(/#\/s\/minority-leader\?step=3$/);
+    expect(url).toMatch(/#\/s\/minority-leader\?n=3$/);
     const dark = encode(url, { ecc: 'M' }).data.flat().filter(Boolean);
     expect((await code.locator('path').getAttribute('d'))?.match(/M/g)).toHaveLength(dark.length);
     expect((await code.boundingBox())?.height).toBeGreaterThan(700);

@@ -1,4 +1,4 @@
-import { expect, open, test } from './support/test';
+import { expect, expectAccessible, open, test } from './support/test';
 
 test('on a wall two branches stand side by side, and the screen can go black', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
@@ -34,19 +34,32 @@ test.describe('on a phone held sideways', () => {
   });
 });
 
-test('"What if it stops now?" shows both futures, and E leads back to the step', async ({
+test('"What if it stops now?" stays in the figure, and leads back to the step or on into Explore', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '#/s/minority-leader?step=5&theme=projector&lang=en');
-  await page.locator('[data-entity="etcd/e4"] .body').click({ force: true });
-  await page.getByRole('button', { name: 'What if it stops now?' }).click();
-  await expect(page.locator('[data-panel="raft"][data-side="other"]')).toBeInViewport({
-    ratio: 0.99,
-  });
+  await open(page, '#/s/minority-leader?n=4&theme=projector&lang=en');
+  const e4 = page.locator('.picture [data-entity="etcd/e4"]');
+  async function suppose(): Promise<void> {
+    await e4.locator('.body').click({ force: true });
+    await page.getByRole('button', { name: 'What if it stops now?' }).click();
+    await expect(page.locator('.say')).toContainText('e4 stops. e1 leads without a majority.');
+  }
+  await suppose();
+  await expect(e4).toHaveAttribute('aria-label', /stopped/);
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'As in the lesson' }).click();
+  await expect(e4).toHaveAttribute('aria-label', /leader/);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
+  await expect(page.locator('#stage')).toBeFocused();
+  await suppose();
+  await page.getByRole('button', { name: 'Play on anyway' }).click();
+  await expect(page.locator('.what-if-note')).toContainText('heal the network');
+  await page.keyboard.press('e');
   await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();
-  await expect(page.locator('.inspector')).toHaveCount(0);
+  await expect(page.getByText('If e4 stops').first()).toBeVisible();
   await page.keyboard.press('e');
   await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
 });

@@ -7,7 +7,8 @@ import { chooseVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
 import { Controls } from '../lesson/Controls';
-import { useFilms, useLessonKeys, useNextLesson } from '../lesson/LessonPage';
+import { useFilms, useNextLesson } from '../lesson/LessonPage';
+import { useLessonKeys } from '../lesson/lessonKeys';
 import { texts as lessonTexts } from '../lesson/lessonTexts';
 import { Picture } from '../lesson/Picture';
 import { sharesOf } from '../lesson/room';
@@ -176,7 +177,11 @@ function Coming({ nextLesson }: { readonly nextLesson: string | null }) {
   const ahead = useMemo(
     () => ({
       moves,
-      screening: createScreening({ store, query: session.query, clock: browserClock }),
+      screening: createScreening({
+        store,
+        scene: (step) => session.query('scene', { step }),
+        clock: browserClock,
+      }),
     }),
     [moves, store, session, input],
   );

@@ -12,7 +12,7 @@ import { texts as whyTexts } from '../../ui/whyTexts';
 import type { Rect } from './hanging';
 import { texts } from './lessonTexts';
 import { thingAt } from './Options';
-import { useScreen, useWatching } from './watching';
+import { useAsked, useScreen, useWatching } from './watching';
 
 interface Props {
   readonly selection: string;
@@ -79,17 +79,13 @@ export default function LessonCard({ selection, stage, size }: Props) {
       membersOf(instant.objects).find(({ id, status }) => id === selection && status === 'running')
         ?.name,
   );
+  // While the run shows the answer to a question, a what-if would tell it first.
+  const isAnswering = useAsked()?.state === 'answering';
   // A draft's lesson in its box has no Explore to go to.
-  const stoppable = canAct && box === undefined ? (running ?? null) : null;
-  /** What a class asks most: both futures stand side by side, and E leads back. */
-  async function whatIf(target: string): Promise<void> {
-    moves.explore(selection);
-    await session.settled();
-    await session.act([{ do: 'crash', target, signal: 'KILL' }]);
-    // Its card would else open again on the way back.
+  const stoppable = canAct && !isAnswering && box === undefined ? (running ?? null) : null;
+  function whatIf(stopped: string): void {
     select(store, null);
-    await session.compareWith('A');
-    if (!store.getState().view.reducedMotion) session.play();
+    screening.screen.setState({ stopped });
   }
   if (answer === undefined) return null;
   const words = texts[lang];
@@ -150,7 +146,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
         )}
         <p className="ways">
           {stoppable !== null && (
-            <button type="button" className="link" onClick={() => void whatIf(stoppable)}>
+            <button type="button" className="link" onClick={() => whatIf(stoppable)}>
               {words.whatIf}
             </button>
           )}

@@ -1,19 +1,10 @@
 import './lessonPage.css';
 import './scrolling.css';
-import {
-  type MouseEvent,
-  type RefObject,
-  useCallback,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { figureOf } from '../../components/panels';
 import { formatLink } from '../../link/link';
 import { nameOfSelection } from '../../store/selection';
 import { changeView } from '../../store/store';
-import { otherLang } from '../../store/view';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { SLIDE, useSize, useSlide } from '../../ui/size';
@@ -21,12 +12,12 @@ import { nextLesson } from '../gallery/lessonPath';
 import type { CatalogueEntry } from '../gallery/library';
 import { browserClock } from '../playback/drawingLoop';
 import { linkOf } from '../sharing/address';
-import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { Notice } from '../shell/Notice';
 import { Candidates } from './Candidates';
 import { Controls } from './Controls';
 import type { Still } from './End';
 import { LessonBar } from './LessonBar';
+import { useLessonKeys } from './lessonKeys';
 import { texts } from './lessonTexts';
 import { createMoves, keepGuesses } from './moves';
 import { Numbers } from './Numbers';
@@ -35,7 +26,7 @@ import { Picture } from './Picture';
 import { besideEnd, sharesOf, variantOf } from './room';
 import { createScreening } from './screening';
 import { Told } from './Told';
-import { useScreen, useWatching, type Watching, WatchingContext, watchingIn } from './watching';
+import { useScreen, type Watching, WatchingContext, watchingIn } from './watching';
 
 // It brings the words for every reason along.
 const LessonCard = part(() => import('./LessonCard'));
@@ -43,6 +34,7 @@ const LessonCard = part(() => import('./LessonCard'));
 const Unknown = part(() => import('./Unknown'));
 // It brings the study note along, once the first picture stands.
 const End = part(() => import('./End'));
+const WhatIf = part(() => import('./WhatIf'));
 
 /** One sentence, one picture, one thing that moves, and the way on always at the same place. */
 export function LessonPage() {
@@ -70,7 +62,8 @@ export function useFilms(next: CatalogueEntry | null): Watching {
   // Another run has other scenes.
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
   const watching = useMemo(() => {
-    const screening = createScreening({ store, query: session.query, clock: browserClock });
+    const scene = (step: number) => session.query('scene', { step });
+    const screening = createScreening({ store, scene, clock: browserClock });
     return { screening, moves: createMoves(orrery, screening, () => onEnd.current()) };
   }, [orrery, store, session, input]);
   useArrivals(watching, input !== undefined);
@@ -107,13 +100,40 @@ function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
 
 function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const { box } = useOrrery();
+  const slide = useSlide();
+  const zoom = box ? 1 : slide;
+  const stopped = useScreen((screen) => screen.stopped ?? null);
+
+  /** So that Space never repeats a button, and arrows are the lesson's again. */
+  function letGo({ detail, target, currentTarget }: MouseEvent): void {
+    const isMouse = detail > 0 && target instanceof Element;
+    if (isMouse && target.closest('.menu, dialog, input, select') === null)
+      currentTarget.querySelector<HTMLElement>('.lesson-stage')?.focus({ preventScroll: true });
+    // An answer cannot be pressed again: the focus goes to the way on, not to nowhere.
+    else if (target instanceof Element && target.matches('[data-option]:focus'))
+      document.querySelector<HTMLElement>('.steps .next')?.focus();
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
+    // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
+    <div
+      className={zoom ? 'lesson-page' : 'lesson-page overlong'}
+      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
+      onClick={letGo}
+    >
+      {stopped === null ? <Step next={next} /> : <WhatIf member={stopped} />}
+    </div>
+  );
+}
+
+function Step({ next }: { readonly next: CatalogueEntry | null }) {
+  const { box } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isLed = useOrreryState(({ view }) => view.isLed);
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const selection = useOrreryState((state) => nameOfSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
-  const slide = useSlide();
-  const zoom = box ? 1 : slide;
   const [still, setStill] = useState<Still | null>(null);
   const asks = (figure === null ? null : figureOf(figure))?.asks ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
@@ -128,24 +148,8 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
 
   useLessonKeys(stage);
 
-  /** So that Space never repeats a button, and arrows are the lesson's again. */
-  function letGo({ detail, target }: MouseEvent): void {
-    const isMouse = detail > 0 && target instanceof Element;
-    if (isMouse && target.closest('.menu, dialog, input, select') === null)
-      stage.current?.focus({ preventScroll: true });
-    // An answer cannot be pressed again: the focus goes to the way on, not to nowhere.
-    else if (target instanceof Element && target.matches('[data-option]:focus'))
-      document.querySelector<HTMLElement>('.steps .next')?.focus();
-  }
-
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
-    // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
-    <div
-      className={zoom ? 'lesson-page' : 'lesson-page overlong'}
-      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
-      onClick={letGo}
-    >
+    <>
       {!box && <LessonBar />}
       <Notice />
       <Told />
@@ -176,51 +180,8 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
         )}
       </main>
       {!isLed && <Controls />}
-    </div>
+    </>
   );
-}
-
-/** Without a `stage` there is nothing to answer or to unfold. */
-export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
-  const { store } = useOrrery();
-  const { screening, moves } = useWatching();
-  const letterKeys = useOrreryState(({ view }) => view.letterKeys);
-  const run = useCallback(
-    (command: LessonCommand) => {
-      switch (command) {
-        case 'next':
-          return moves.next();
-        case 'back':
-          return moves.back();
-        case 'again':
-          return screening.again();
-        case 'toggle':
-          return screening.toggle();
-        case 'explore':
-          return moves.explore();
-        case 'language':
-          return changeView(store, { lang: otherLang(store.getState().view.lang) });
-        case 'black':
-          screening.pause();
-          return changeView(store, { isBlack: true });
-        case 'table':
-          return changeView(store, { tableView: !store.getState().view.tableView });
-        case 'unfold':
-          return press(stage?.current ?? null, '[data-unfold]', 1);
-        default:
-          return press(stage?.current ?? null, OPTIONS, Number(command.slice('answer'.length)));
-      }
-    },
-    [moves, screening, store, stage],
-  );
-  useKeyboard(lessonCommandFor, run, letterKeys);
-}
-
-const OPTIONS = '[data-option]:enabled';
-
-function press(stage: HTMLElement | null, what: string, number: number): void {
-  const found = stage?.querySelectorAll(what)[number - 1];
-  found?.dispatchEvent(new window.MouseEvent('click', { bubbles: true, cancelable: true }));
 }
 
 /** null = this was the last one, or it is not known yet. */

@@ -22,8 +22,10 @@ export function Picture(props: {
   readonly room: Shares['room'];
   /** It is drawn smaller, above the words of the end; null = as large as it is. */
   readonly still: Still | null;
+  /** Layers that a what-if adds to those of the step. Nothing is asked there, and nothing can be selected. */
+  readonly supposed?: readonly string[];
 }) {
-  const { size, room, still: small } = props;
+  const { size, room, still: small, supposed } = props;
   const { store } = useOrrery();
   const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const lang = useOrreryState(({ view }) => view.lang);
@@ -35,25 +37,27 @@ export function Picture(props: {
   const shot = useScreen((screen) => screen.shot);
   const step = useScreen((screen) => screen.step);
   const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
-  const show = useMemo(() => new Set(layers), [layers]);
+  const show = useMemo(() => new Set([...layers, ...(supposed ?? [])]), [layers, supposed]);
   const ever = useMemo(() => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])), [lesson]);
   const asked = useAsked();
-  const isAsking = asked?.state === 'open';
+  const isAsking = asked?.state === 'open' && !supposed;
+  const isMute = isAsking || supposed !== undefined;
   const onSelect = useCallback(
     (id: string | null) => {
       // Whatever the picture could tell now would be the answer.
-      if (!isAsking) select(store, selectionOfName(id));
+      if (!isMute) select(store, selectionOfName(id));
     },
-    [isAsking, store],
+    [isMute, store],
   );
   if (name === null || shot === null) return null;
   const Drawn = CODE[name];
   const { glide } = shot;
   // New layers come with the step's first movement.
-  const shown = glide?.isFirst ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
+  const shown =
+    glide?.isFirst && !supposed ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
   return (
     <div
-      className={`picture${isAsking ? ' asking' : ''}${small === null ? '' : ' small'}`}
+      className={`picture${isMute ? ' asking' : ''}${small === null ? '' : ' small'}`}
       style={
         small === null
           ? undefined

@@ -4,7 +4,6 @@ import type { Scene } from '../../player/types';
 import type { LessonStep } from '../../scenario/types';
 import type { Store } from '../../store/store';
 import { createDrawingLoop, type FrameClock } from '../playback/drawingLoop';
-import type { Session } from '../playback/session';
 
 /** What the lesson's page shows: one step, played as a film. The run itself stands still meanwhile. */
 export interface Screen {
@@ -18,6 +17,8 @@ export interface Screen {
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
   /** The step that Next cannot leave until the run has judged the guess before it. */
   readonly unmarked?: number | null;
+  /** The member whose stop is supposed: its what-if stands in place of the step. */
+  readonly stopped?: string | null;
 }
 
 export interface Screening {
@@ -47,7 +48,8 @@ export type Arrival = 'playing' | 'ended';
 
 interface Parts {
   readonly store: Store;
-  readonly query: Session['query'];
+  /** Of a step, counted from 0. */
+  readonly scene: (step: number) => Promise<Scene | null>;
   readonly clock: FrameClock;
 }
 
@@ -56,7 +58,7 @@ const NOTHING: Screen = { step: -1, film: null, millis: 0, shot: null, state: 'c
 /** A frame that took longer slows the film down instead of making it leap. Seconds. */
 const LONGEST_FRAME = 0.1;
 
-export function createScreening({ store, query, clock }: Parts): Screening {
+export function createScreening({ store, scene: fetchScene, clock }: Parts): Screening {
   const screen = createStore<Screen>()(() => NOTHING);
   const scenes = new Map<number, Promise<Scene | null>>();
   const loop = createDrawingLoop(clock, (seconds) =>
@@ -70,7 +72,7 @@ export function createScreening({ store, query, clock }: Parts): Screening {
   function sceneOf(step: number): Promise<Scene | null> {
     const known = scenes.get(step);
     if (known !== undefined) return known;
-    const coming = query('scene', { step }).catch(() => {
+    const coming = fetchScene(step).catch(() => {
       // A run that breaks says so itself; another one has other scenes.
       scenes.delete(step);
       return null;
@@ -104,7 +106,8 @@ export function createScreening({ store, query, clock }: Parts): Screening {
     const millis = film === null || isStill ? Number.POSITIVE_INFINITY : 0;
     const shot = film?.shot(millis) ?? null;
     const isOver = shot?.isOver !== false;
-    screen.setState({ step, film, millis, shot, state: isOver ? 'over' : 'playing' });
+    const state = isOver ? 'over' : 'playing';
+    screen.setState({ step, film, millis, shot, state, stopped: null });
     if (!isOver) loop.start();
     takeCue();
     // So that the next step is there as soon as it is wanted.

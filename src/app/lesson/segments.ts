@@ -29,10 +29,21 @@ export function trackOf(scenario: Scenario): readonly Segment[] {
   return segmentsOf(scenario.lesson, scenario.closing !== null && hasScenes(scenario));
 }
 
-/** "5 of 8": what a step is called wherever it is shown. Only documents and links count every step. */
+/** "5 of 8": what a step is called wherever it is shown. Only documents count every step. */
 export function placeOf(scenario: Scenario, step: number): { number: number; total: number } {
   const track = trackOf(scenario);
   return { number: segmentAt(track, step) + 1, total: track.length };
+}
+
+/** What links call each step of the document, and the end: `3`, `3a` for the answer to its question, `4`. */
+export function numbersOf(scenario: Scenario): readonly string[] {
+  const track = trackOf(scenario);
+  const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);
+  return Array.from({ length }, (_, step) => {
+    const index = segmentAt(track, step);
+    const behind = step - (track[index]?.step ?? 0);
+    return `${index + 1}${behind === 0 ? '' : String.fromCharCode(96 + behind)}`;
+  });
 }
 
 export type Answerable = Extract<Question, { kind: 'choice' | 'entity' }>;

@@ -10,6 +10,7 @@ import { shownPanels } from '../../store/shownPanels';
 import { type State, type Store, select } from '../../store/store';
 import { nothingOpen, type View } from '../../store/view';
 import type { Library } from '../gallery/library';
+import { numbersOf } from '../lesson/segments';
 import type { Proof, Session } from '../playback/session';
 import type { LiveRun } from './liveRun';
 import { type Resolution, resolve, writePanels } from './resolve';
@@ -198,7 +199,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
     // A run that is left meanwhile, or breaks, proves nothing any more.
     const link = await provenLink().catch(() => null);
     if (link === null) return;
-    const hash = await formatLink(link);
+    const hash = await formatLink(numbered(link, state));
     if (momentName(store.getState()) !== name) return;
     // Nor may it take the place of a link that was followed meanwhile.
     if (ticket !== read || stood !== bar.location.hash) return;
@@ -262,7 +263,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       return provenLink();
     },
     async urlOf(link) {
-      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(link)}`;
+      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(numbered(link, store.getState()))}`;
     },
     async followAgain() {
       await follow();
@@ -279,6 +280,14 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       if (place.page !== 'opening') store.setState({ place: { ...place, notice: null } });
     },
   };
+}
+
+/** Where people read a link to the lesson on the stage, its step has the number that the page shows. */
+function numbered(link: Link, { place, run }: State): Link {
+  const { step, ...view } = link.view;
+  const isOwn = 'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
+  const number = step && run && isOwn ? numbersOf(run.input.scenario)[step - 1] : undefined;
+  return number === undefined ? link : { ...link, view: { ...view, number } };
 }
 
 /** In a run that differs, a link's time and its number of events need not both fit. */

@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/types';
 import { currentBranch, type Forest } from '../../store/branches';
 import type { Clamp } from '../../store/place';
 import { printTime } from '../../ui/narration';
+import { numbersOf } from '../lesson/segments';
 
 /** What a link asks for and this run does not have: a link may be older than its scenario. */
 
@@ -14,7 +15,7 @@ interface Clamped {
 
 /** The nearest that there is, and what was asked for instead. `forest` = the branches that the link opens with. */
 export async function clamp(view: LinkView, scenario: Scenario, forest: Forest): Promise<Clamped> {
-  const { t, step, focus, branch, beside, ...rest } = view;
+  const { t, step, number, focus, branch, beside, ...rest } = view;
   const clamps: Clamp[] = [];
   const note = (part: Clamp['part'], asked: string, instead: string) =>
     clamps.push({ part, asked, instead });
@@ -27,7 +28,13 @@ export async function clamp(view: LinkView, scenario: Scenario, forest: Forest):
   }
   // Behind the last step stands the end of the lesson.
   const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);
-  if (step !== undefined && scenario.lesson.length > 0) {
+  if (number !== undefined) {
+    const numbers = numbersOf(scenario);
+    const whole = String(Math.max(1, Number.parseInt(number, 10)));
+    const found = [number, whole].find((one) => numbers.includes(one)) ?? numbers.at(-1);
+    if (found !== undefined) fitting.step = numbers.indexOf(found) + 1;
+    if (found !== number) note('step', number, found ?? '');
+  } else if (step !== undefined && scenario.lesson.length > 0) {
     fitting.step = Math.min(Math.max(step, 1), length);
     if (fitting.step !== step) note('step', String(step), String(fitting.step));
   } else if (step !== undefined) note('step', String(step), '');

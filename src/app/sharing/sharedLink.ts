@@ -67,7 +67,7 @@ export function sharedLink({ route, view }: Link, { what, changes, lang, theme }
  */
 export function withPreview(url: string): string {
   return url.replace(
-    /^(https?:[^#]*\/)(?:index\.html)?#\/s\/([\w-]+)((?:[?&](?:step|lang|theme)=\w+)*)$/,
+    /^(https?:[^#]*\/)(?:index\.html)?#\/s\/([\w-]+)((?:[?&](?:n|step|lang|theme)=\w+)*)$/,
     '$1s/$2/$3',
   );
 }

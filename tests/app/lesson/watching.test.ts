@@ -41,7 +41,7 @@ function watched(
   let now = 0;
   const screening = createScreening({
     store,
-    query: (async (_name: string, { step }: { step: number }) => scenes[step] ?? null) as never,
+    scene: async (step) => scenes[step] ?? null,
     clock: {
       request(callback) {
         due = callback;

@@ -28,6 +28,7 @@ export const stores = figure({
     'writers',
     'values',
     'owners',
+    'aboard',
     'copies',
     'clocks',
     'answers',

@@ -99,7 +99,7 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
   );
   const titles = placeLabels(
     placed.map(({ lane, place }) => ({ ...at(place), title: lane.title[lang] })),
-    trails.flat(),
+    placed.flatMap(({ place }, i) => along([...(trails[i] ?? []), at(place)])),
     { left: plot.left, right: width + 2, top: 0, bottom: plot.bottom },
   );
   return {
@@ -123,6 +123,18 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
       };
     }),
   };
+}
+
+/** Dots all along a trail, short of the point at its end: words keep off the line as well. */
+function along(trail: readonly Place[]): Place[] {
+  return trail.slice(1).flatMap((to, i) => {
+    const from = trail[i] ?? to;
+    const count = Math.hypot(to.x - from.x, to.y - from.y) / 8;
+    return Array.from({ length: Math.ceil(count) }, (_, n) => ({
+      x: from.x + ((to.x - from.x) * n) / count,
+      y: from.y + ((to.y - from.y) * n) / count,
+    }));
+  });
 }
 
 /** Both numbers of a point in words. */

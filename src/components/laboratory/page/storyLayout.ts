@@ -259,8 +259,12 @@ function readerMark(
 ): ReaderMark {
   const isLeft = reader.node === lane.nodes[0]?.name;
   const node = nodes.find(({ name }) => name === reader.node);
-  const x = isLeft ? room.x : room.x + room.width - box.width;
   const edge = (node?.x ?? 0) + (isLeft ? -1 : 1) * (node?.r ?? 0);
+  // Who runs on the machine itself touches it: there is no link between them.
+  const ends = show.has('aboard')
+    ? [edge - box.width, edge]
+    : [room.x, room.x + room.width - box.width];
+  const x = ends[isLeft ? 0 : 1] ?? 0;
   // What one reader hears stands for its side.
   const border = cuts[0]?.x ?? room.x + room.width / 2;
   const isHeard = landed.some(({ type, to }) => type === 'Response' && to === reader.id);
@@ -286,7 +290,7 @@ function readerMark(
       lines: isSmall ? said.lines : [said.lines.join(' ')],
       ...(isSmall || form.places.length > 1
         ? { x: isLeft ? room.x : room.x + room.width, anchor: isLeft ? 'start' : 'end' }
-        : { x: (x + (isLeft ? 0 : box.width) + border) / 2, anchor: 'middle' }),
+        : { x: ((isLeft ? room.x : room.x + room.width) + border) / 2, anchor: 'middle' }),
       y: fact,
       drop: isSmall ? 18 : 30,
     },

@@ -1,0 +1,255 @@
+import './whatIf.css';
+import { useEffect, useMemo, useState } from 'react';
+import { figureOf } from '../../components/panels';
+import type { Queries } from '../../player/types';
+import { printDuration } from '../../ui/narration';
+import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { useSize } from '../../ui/size';
+import { tellDone } from '../acting/branchTexts';
+import { browserClock } from '../playback/drawingLoop';
+import { LessonBar } from './LessonBar';
+import { useLessonKeys } from './lessonKeys';
+import { texts as lessonTexts } from './lessonTexts';
+import type { Moves } from './moves';
+import { Picture } from './Picture';
+import { sharesOf } from './room';
+import { createScreening } from './screening';
+import { placeOf } from './segments';
+import { useScreen, useWatching, type Watching, WatchingContext } from './watching';
+import { sentencesOf, texts } from './whatIfTexts';
+
+type Futures = Queries['whatIf']['answer'];
+type Side = 'stopped' | 'lesson';
+
+/**
+ * "What if it stops now?", in place of the step and in its figure. The lesson's own film waits where it was; the
+ * branch is only asked about, and becomes one of the viewer's when he takes it into Explore.
+ */
+export default function WhatIf({ member }: { readonly member: string }) {
+  const { store, session } = useOrrery();
+  const lesson = useWatching();
+  const [left] = useState(() => lesson.screening.screen.getState());
+  const [question, setQuestion] = useState(() => {
+    const { run, guesses } = store.getState();
+    const next = (run?.input.scenario.lesson ?? []).findIndex(
+      ({ ask }, i) => ask !== null && i >= left.step && guesses[i]?.state !== 'guessed',
+    );
+    return next < 0 ? null : next;
+  });
+  const [futures, setFutures] = useState<Futures | 'failed' | null>(null);
+  const [side, setSide] = useState<Side>('stopped');
+  useEffect(() => {
+    let isWanted = true;
+    const { at = 0, step = 0 } = left.shot ?? {};
+    session.query('whatIf', { at, step, member, question }).then(
+      (found) => isWanted && setFutures(found),
+      () => isWanted && setFutures('failed'),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [session, left, member, question]);
+
+  const watching = useMemo((): Watching => {
+    const scene = futures === null || futures === 'failed' ? null : futures[side].scene;
+    const screening = createScreening({ store, scene: async () => scene, clock: browserClock });
+    // Until the branch is there, the picture stands as it was left.
+    screening.screen.setState({ step: left.step, shot: left.shot });
+    function back(): void {
+      lesson.screening.screen.setState({ stopped: null });
+      requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
+    }
+    async function explore(): Promise<void> {
+      const { at = 0, step = 0 } = screening.screen.getState().shot ?? {};
+      const words = texts[store.getState().view.lang];
+      lesson.moves.explore();
+      await session.settled();
+      if (side === 'stopped') {
+        await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
+        const { current } = store.getState().branches;
+        if (current !== 'A') session.renameBranch(current, words.ifStops(member));
+        await session.computed();
+      }
+      if (at > (left.shot?.at ?? 0)) session.step({ at, step });
+    }
+    const moves: Moves = {
+      ...lesson.moves,
+      // A clicker has these two only: neither may lose the lecturer his step.
+      next: () => (screening.screen.getState().state === 'playing' ? screening.finish() : back()),
+      back,
+      explore: () => void explore(),
+    };
+    return { screening, moves };
+  }, [store, session, lesson, left, member, futures, side]);
+  useEffect(() => {
+    const { screening } = watching;
+    if (futures !== null && futures !== 'failed') screening.go(left.step, 'playing');
+    return screening.close;
+  }, [watching, futures, left]);
+
+  return (
+    <WatchingContext value={watching}>
+      <LessonBar />
+      <Said member={member} futures={futures} side={side} />
+      <Stage
+        futures={futures === 'failed' ? null : futures}
+        side={side}
+        onPlayOn={() => {
+          setFutures(null);
+          setSide('stopped');
+          setQuestion(null);
+        }}
+      />
+      <Ways member={member} side={side} onSide={setSide} />
+    </WatchingContext>
+  );
+}
+
+/** As in a step, words are grey until the film has come to them; so are those of the run that is not shown. */
+function Said(props: {
+  readonly member: string;
+  readonly futures: Futures | 'failed' | null;
+  readonly side: Side;
+}) {
+  const { member, futures, side } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isOver = useScreen(({ state }) => state === 'over');
+  const words = texts[lang];
+  const found = futures === 'failed' ? null : futures;
+  const said = found && sentencesOf(found, lang);
+  const waiting = futures === null ? lessonTexts[lang].computing : words.failed;
+  return (
+    <div className="say what-if" id="narration" lang={lang} aria-live="polite">
+      <p>
+        <b className={side === 'stopped' ? '' : 'later'}>{words.stops(member)}</b>{' '}
+        <span className={side === 'stopped' && (isOver || futures === 'failed') ? '' : 'later'}>
+          {said?.stopped ?? waiting}
+        </span>{' '}
+        <span className={isOver ? 'otherwise' : 'otherwise later'}>{said?.lesson}</span>
+      </p>
+    </div>
+  );
+}
+
+function Stage(props: {
+  readonly futures: Futures | null;
+  readonly side: Side;
+  readonly onPlayOn: () => void;
+}) {
+  const { futures, side, onPlayOn } = props;
+  const { moves } = useWatching();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isWall = useOrreryState(({ view }) => view.theme === 'projector');
+  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
+  const [stage, size] = useSize<HTMLElement>();
+  const asks = figureOf(figure)?.asks ?? 'beside';
+  const shares = useMemo(() => size && sharesOf(size, asks, isWall), [size, asks, isWall]);
+  const last = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
+  // What the sentence names is drawn, whether the step had come to it or not.
+  const more = useMemo(() => {
+    const both = futures === null ? [] : [futures.stopped, futures.lesson];
+    const hasPods = futures?.isHeld === false && both.some(({ pods }) => pods.all > 0);
+    const hasClients = both.some(({ requests }) => requests.length > 0);
+    return ['leader', ...(hasClients ? ['clients'] : []), ...((hasPods && last) || [])];
+  }, [futures, last]);
+  const words = texts[lang];
+  const { scene, deeds = [] } = futures?.[side] ?? {};
+  const span = (scene?.points.at(-1)?.at ?? 0) - (scene?.points[0]?.at ?? 0);
+  useLessonKeys();
+  useEffect(() => stage.current?.focus({ preventScroll: true }), [stage]);
+  useEffect(() => {
+    function onKey(event: KeyboardEvent): void {
+      if (event.key !== 'Escape' || document.querySelector('dialog[open], .menu[open]')) return;
+      // It closes this and nothing behind it.
+      event.preventDefault();
+      moves.back();
+    }
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [moves]);
+  return (
+    <main
+      ref={stage}
+      className="lesson-stage"
+      id="stage"
+      tabIndex={-1}
+      aria-label={lessonTexts[lang].picture}
+    >
+      {size !== null && shares !== null && (
+        <>
+          <Picture size={size} room={shares.room} still={null} supposed={more} />
+          {futures !== null && (
+            <div
+              className={`what-if-note ${asks}`}
+              lang={lang}
+              style={{
+                left: shares.aside.x,
+                top: shares.aside.y,
+                width: shares.aside.width,
+                height: shares.aside.height,
+              }}
+            >
+              <p>
+                {words.shown(printDuration(span))}{' '}
+                {deeds.length > 0 && words.meanwhile(tellDone(deeds, lang, undefined))}
+              </p>
+              {futures.isHeld && (
+                <p>
+                  {words.held}{' '}
+                  <button
+                    type="button"
+                    className="link"
+                    onClick={() => {
+                      onPlayOn();
+                      stage.current?.focus({ preventScroll: true });
+                    }}
+                  >
+                    {words.playOn}
+                  </button>
+                </p>
+              )}
+            </div>
+          )}
+        </>
+      )}
+    </main>
+  );
+}
+
+function Ways(props: {
+  readonly member: string;
+  readonly side: Side;
+  readonly onSide: (side: Side) => void;
+}) {
+  const { member, side, onSide } = props;
+  const { moves, screening } = useWatching();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const step = useScreen((screen) => screen.step);
+  const number = useOrreryState(({ run }) => (run ? placeOf(run.input.scenario, step).number : 1));
+  const words = texts[lang];
+  const names = { stopped: words.ifStops(member), lesson: words.asInLesson };
+  return (
+    <footer className="control what-if">
+      <fieldset aria-label={words.futures}>
+        {(['stopped', 'lesson'] as const).map((one) => (
+          <button
+            key={one}
+            type="button"
+            aria-pressed={one === side}
+            onClick={() => (one === side ? screening.again() : onSide(one))}
+          >
+            {names[one]}
+          </button>
+        ))}
+      </fieldset>
+      <div className="steps">
+        <button type="button" className="btn" onClick={() => moves.explore()}>
+          {lessonTexts[lang].exploreHere}
+        </button>
+        <button type="button" className="btn primary" onClick={moves.back}>
+          {words.back(number)}
+        </button>
+      </div>
+    </footer>
+  );
+}
