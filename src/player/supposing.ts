@@ -136,7 +136,11 @@ function futureOf(
       ...(glides && { glides: clauses.filter((point) => point > 0) }),
       points: withObjects(history, points, components).map((point) => ({
         ...point,
-        changed: point.changed.filter(({ key }) => !hidden.has(key)),
+        changed: point.changed.map((change) =>
+          change.value?.kind === 'client' && hidden.has(change.key)
+            ? { ...change, value: { ...change.value, isAside: true } }
+            : change,
+        ),
       })),
       moments: [done, ...passed, to].map(({ at }) => at),
       wait: null,

@@ -273,7 +273,7 @@ test('a guess is kept through a reload, and its reason stands where it was wrong
   await expect(page.locator('.option.not small')).toHaveText(
     'Then one dead member would stop them all.',
   );
-  await expect.poll(() => page.url()).toContain('n=3a');
+  await expect.poll(() => page.url()).toContain('?n=3&');
   await page.reload();
   await ready(page);
   await expect(sentence(page)).toHaveAttribute('data-step', '4');

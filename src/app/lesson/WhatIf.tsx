@@ -145,6 +145,10 @@ function Stage(props: {
   const asks = figureOf(figure)?.asks ?? 'beside';
   const shares = useMemo(() => size && sharesOf(size, asks, isWall), [size, asks, isWall]);
   const last = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
+  const step = useScreen((screen) => screen.step);
+  const hasVotes = useOrreryState(({ run }) =>
+    run?.input.scenario.lesson[step]?.scene?.show.includes('votes'),
+  );
   // What the sentence names is drawn, whether the step had come to it or not.
   const more = useMemo(() => {
     const both = futures === null ? [] : [futures.stopped, futures.lesson];
@@ -180,7 +184,7 @@ function Stage(props: {
           <Picture size={size} room={shares.room} still={null} supposed={more} />
           {futures !== null && (
             <div
-              className={`what-if-note ${asks}`}
+              className={`what-if-note ${hasVotes ? 'under-votes' : asks}`}
               lang={lang}
               style={{
                 left: shares.aside.x,

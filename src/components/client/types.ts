@@ -205,6 +205,8 @@ export interface ClientView {
   readonly counts: { readonly ok: number; readonly failed: number; readonly unknown: number };
   /** Empty unless it uses etcdctl. */
   readonly running: readonly RunningView[];
+  /** It has no part in this scene: what it once wrote is drawn, it is not. */
+  readonly isAside?: true;
 }
 
 /** The newest 16 operations at the most. */

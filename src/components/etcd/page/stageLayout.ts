@@ -101,7 +101,9 @@ export function layoutStage(input: StageInput): StagedRing {
     ...(show.has('majority') ? countsOf(world, circles, plan, texts) : []),
     ...rulesOf(input, plan),
   ];
-  const clients = world.clients.filter(({ id }) => !show.has('titled') || input.titles?.[id]);
+  const clients = world.clients.filter(
+    ({ id, isAside }) => !isAside && (!show.has('titled') || input.titles?.[id]),
+  );
   const isPair = show.has('titled') && clients.length > 1;
   const boxes = show.has('clients')
     ? layoutBoxes(clients, now, {
