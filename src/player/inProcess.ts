@@ -37,6 +37,7 @@ const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
   'timeline',
   'trace',
   'traceHash',
+  'whatIf',
 ]);
 
 /** Milliseconds. Short runs come at once and whole: nobody sees a timeline that grows for three frames. */

@@ -51,7 +51,8 @@ type Own =
   | 'trace'
   | 'traceHash'
   | 'transcript'
-  | 'way';
+  | 'way'
+  | 'whatIf';
 export type Inquiry = Own | keyof Questions;
 
 export async function inquire(
@@ -176,6 +177,7 @@ const inquiries: {
   },
   // Every pause asks for it: a long run would be computed again each time.
   way: ({ history, step }) => ({ way: history.isLong ? '' : wayTo(history, step) }),
+  whatIf: async (...asked) => (await import('./supposing')).whatIf(...asked),
 };
 
 const notesByReason = new Map<string, (history: History) => Queries['notes']['answer']>();
