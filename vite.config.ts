@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, type Plugin, Visitor } from 'vite';
 import { licences } from './scripts/viteLicences.ts';
 import { lostLinks } from './scripts/viteLostLinks.ts';
 import { offline } from './scripts/viteOffline.ts';
@@ -123,6 +123,38 @@ const TREESHAKE = {
   moduleSideEffects: [{ test: /\/src\/(?:components|kernel)\/.*\.ts$/, sideEffects: false }],
 };
 
+/** Of a verb's record, what only the page and the reference read. */
+const TOLD_ON_PAGE = new Set(['about', 'example', 'offers']);
+
+/** A bundler drops no field of a record: the worker would carry every button's words in two languages. */
+function verbsWithoutOffers(): Plugin {
+  return {
+    name: 'verbs-without-offers',
+    transform: {
+      filter: { id: /\/src\/components\/.*[vV]erbs\.ts$/ },
+      handler(code) {
+        const unread: { start: number; end: number }[] = [];
+        new Visitor({
+          CallExpression({ callee, arguments: [, record] }) {
+            if (callee.type !== 'Identifier' || callee.name !== 'verb') return;
+            for (const field of record?.type === 'ObjectExpression' ? record.properties : [])
+              if (
+                field.type === 'Property' &&
+                field.key.type === 'Identifier' &&
+                TOLD_ON_PAGE.has(field.key.name)
+              )
+                unread.push(field);
+          },
+        }).visit(this.parse(code));
+        return unread.reduceRight(
+          (rest, { start, end }) => rest.slice(0, start) + rest.slice(end).replace(/^\s*,/, ''),
+          code,
+        );
+      },
+    },
+  };
+}
+
 /** The document itself asks for the page's own code: its entry would do so one journey later. */
 function preloadPage(): Plugin {
   return {
@@ -168,7 +200,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [shipped.worker],
+    plugins: () => [shipped.worker, verbsWithoutOffers()],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
