@@ -65,7 +65,7 @@ figure: stores
 lesson:
   - stop: { moment: agreed, plus: 3ms }
     from: 499ms
-    show: [first, second, names, owners, writers, values, answers]
+    show: [first, second, names, owners, writers, aboard, values, answers]
     fly:
       - { type: Request, from: single/c1, first: 1 }
       - { type: Request, from: copies/c1, first: 1 }
@@ -102,7 +102,7 @@ lesson:
     noteRef: E3
   - stop: { moment: cut, plus: 20ms }
     from: { moment: cut, plus: -5ms }
-    show: [first, second, names, owners, writers, values]
+    show: [first, second, names, owners, writers, aboard, values]
     clauses:
       - en: "Then the link to n3 fails: a partition."
         ko: "그런데 n3으로 가는 연결이 끊겨요. 분할이에요."
@@ -138,7 +138,7 @@ lesson:
   - stop: { moment: refused }
     answers: true
     from: { moment: asked, plus: -1ms }
-    show: [first, second, names, owners, writers, values, answers]
+    show: [first, second, names, owners, writers, aboard, values, answers]
     fly:
       - { type: Request, from: copies/c1, first: 1 }
       - { type: Prepare, to: copies/n2, first: 1 }
@@ -160,7 +160,7 @@ lesson:
         when: { moment: silent, plus: 1ms }
     noteRef: E3
   - stop: { moment: silent, plus: 2ms }
-    show: [first, second, names, owners, writers, values, answers, letters]
+    show: [first, second, names, owners, writers, aboard, values, answers, letters]
     clauses:
       - en: "Both kept C, and both lost A."
         ko: "둘 다 C는 지켰지만 A를 잃었어요."
@@ -176,7 +176,7 @@ lesson:
         ko: "머신 한 대면 되니 끊길 연결이 없어요."
     noteRef: E3
   - stop: { moment: silent, plus: 4ms }
-    show: [first, second, names, owners, writers, values, answers, letters]
+    show: [first, second, names, owners, writers, aboard, values, answers, letters]
     clauses:
       - en: "A second machine needs a link, and any link can fail."
         ko: "머신이 둘만 돼도 연결이 필요하고, 연결은 끊길 수 있어요."
@@ -185,15 +185,15 @@ lesson:
     noteRef: E3
 closing:
   takeaway:
-    en: Nobody can choose to have no partition. Only one machine on its own is “CA”.
-    ko: 분할이 없는 쪽을 고를 수는 없어요. “CA”는 머신이 한 대뿐일 때만 가능해요.
+    en: Nobody can choose to have no partition. “CA” takes a machine that needs no link at all.
+    ko: 분할이 없는 쪽을 고를 수는 없어요. “CA”는 연결이 아예 필요 없는 머신에서만 가능해요.
   note: E3
   card:
     en: "“CA” describes a day without a cut. Under one, every store gives up C or A."
     ko: "“CA”는 끊기지 않은 날의 이야기예요. 끊기면 어느 저장소든 C나 A를 내려놓아요."
   challenge:
-    en: "A third database has planned for a cut. Cut off n1 instead: which one still writes on the larger side?"
-    ko: 셋째 데이터베이스는 끊길 때를 대비했어요. 이번에는 n1을 끊어 보세요. 큰 쪽에서 계속 쓰는 것은 어느 쪽일까요?
+    en: "Explore adds a third database, which has planned for a cut. Cut off n1 instead: which one still writes on the larger side?"
+    ko: 탐색에서 나오는 셋째 데이터베이스는 끊길 때를 대비했어요. 이번에는 n1을 끊어 보세요. 큰 쪽에서 계속 쓰는 것은 어느 쪽일까요?
   because:
     en: "Only the third: its minority stops, so the majority may go on alone."
     ko: 셋째뿐이에요. 소수 쪽이 멈추니까 과반수가 따로 이어 갈 수 있어요.

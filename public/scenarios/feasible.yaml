@@ -209,8 +209,8 @@ closing:
     ko: 필터링은 파드를 받을 수 없는 노드를 빼요. 남은 노드가 피지블 노드예요.
   note: S1
   card:
-    en: If none is feasible, the pod waits, or makes room.
-    ko: 피지블 노드가 없으면 기다리거나 자리를 만들어요.
+    en: If none is feasible, the pod waits, or pushes less important pods out.
+    ko: 피지블 노드가 없으면 기다리거나 덜 중요한 파드를 밀어내요.
   challenge:
     en: Add one node on which it fits.
     ko: 이 파드가 들어갈 노드를 하나 넣어 보세요.

@@ -329,7 +329,10 @@ export async function historyOf(input: RunInput, bounds: Bounds = BOUNDS): Promi
   return new History(input, await partsOf(input.scenario.cluster, input), null, bounds);
 }
 
-/** The cuts of a run after something was done to its network, which now has these sides. */
+/**
+ * The cuts of a run after something was done to its network, which now has these sides. Any change begins a new one: a
+ * laboratory measures each by itself.
+ */
 function cutsAfter(
   before: readonly Cut[],
   sides: NetworkView['sides'],

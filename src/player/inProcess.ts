@@ -9,7 +9,7 @@ import { Interrupted } from './history';
 import type { Inquiry } from './inquiry';
 import { PENDING } from './lesson';
 import { nextTask } from './nextTask';
-import { type Cursor, OpenRun } from './openRun';
+import { type Cursor, Hits, OpenRun } from './openRun';
 import { changes } from './patch';
 import { type Place, Runs } from './runs';
 import type {
@@ -26,7 +26,9 @@ import type {
 
 /** What is asked all the time; everything else is an inquiry. */
 type Everyday = Exclude<QueryName, Inquiry>;
-type Answers = { [Q in Everyday]: (ask: Queries[Q]['ask']) => Queries[Q]['answer'] };
+type Answers = {
+  [Q in Everyday]: (ask: Queries[Q]['ask']) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
+};
 
 /** What only the whole run can answer. */
 const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
@@ -44,6 +46,8 @@ const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
 const WHOLE_WITHIN = 40;
 /** When the moment wanted takes longer than this, the picture begins with the start. */
 const WAIT_MILLIS_MAX = 250;
+/** After a deed the picture stays longer: an empty cluster at time 0 would look like what the deed has done. */
+const BRANCH_WAIT_MILLIS_MAX = 5_000;
 const REPORT_MILLIS = 100;
 
 let inquiry: typeof import('./inquiry') | undefined;
@@ -98,10 +102,12 @@ export class InProcessPlayer implements Player {
   }
 
   async open(input: RunInput, opening: Opening, listener: Listener): Promise<Opened> {
+    const isBranch = this.listener !== null && this.runs?.holds(input) === true;
     const run = await this.begin(input, opening);
     this.listener = listener;
     const since = performance.now();
-    const patience = opening.isPatient ? Number.POSITIVE_INFINITY : WAIT_MILLIS_MAX;
+    const wait = isBranch ? BRANCH_WAIT_MILLIS_MAX : WAIT_MILLIS_MAX;
+    const patience = opening.isPatient ? Number.POSITIVE_INFINITY : wait;
     let place = run.find(opening.at, this.cursor);
     while (!run.isComplete) {
       if (performance.now() - since > (place === null ? patience : WHOLE_WITHIN)) break;
@@ -133,13 +139,6 @@ export class InProcessPlayer implements Player {
     if (name === 'scene') {
       const { step } = ask as Queries['scene']['ask'];
       while (!run.hasScene(step)) {
-        await nextTask();
-        this.expect(run);
-      }
-    }
-    if (name === 'breaks') {
-      run.breakAt((ask as Queries['breaks']['ask']).specs);
-      while (!run.findHits()) {
         await nextTask();
         this.expect(run);
       }
@@ -221,6 +220,7 @@ export class InProcessPlayer implements Player {
     this.run?.leave();
     this.run = new OpenRun(this.runs, input, opening);
     this.cursor = { at: 0, step: 0 };
+    this.world = null;
     this.pace = null;
     return this.run;
   }
@@ -313,7 +313,16 @@ export class InProcessPlayer implements Player {
       return seen.get(entity) ?? null;
     },
     lesson: () => this.now().view.lesson,
-    breaks: () => this.now().view.hits,
+    breaks: async ({ specs, isSet }) => {
+      const run = this.now();
+      const hits = new Hits(specs);
+      if (isSet) run.hits = hits;
+      while (!hits.read(run.history)) {
+        await nextTask();
+        this.expect(run);
+      }
+      return [...hits.found];
+    },
     event: ({ id }) => {
       const { history } = this.now();
       const event = history.event(id);

@@ -21,7 +21,8 @@ const SLICE_MILLIS = 8;
  */
 export class OpenRun {
   readonly history: History;
-  private hits: Hits;
+  /** Of the breakpoints that are set. */
+  hits: Hits;
   /** By the names of their branches, as far as they have been begun. */
   private readonly begun: Map<string, History>;
   private readonly ahead: { readonly name: string; readonly actions: readonly UserAction[] }[];
@@ -66,19 +67,10 @@ export class OpenRun {
     if (this.underway === null) return;
     const from = performance.now();
     this.underway.extend(this.slice);
-    this.findHits();
+    this.hits.read(this.history);
     const pace = SLICE_MILLIS / Math.max(0.1, performance.now() - from);
     this.slice = Math.ceil(this.slice * Math.min(2, Math.max(0.1, pace)));
     this.pass();
-  }
-
-  breakAt(specs: readonly BreakSpec[]): void {
-    this.hits = new Hits(specs);
-  }
-
-  /** Looks further for where breakpoints are met. Returns whether all are found, as far as the run is computed. */
-  findHits(): boolean {
-    return this.hits.read(this.history);
   }
 
   /** A run that goes on elsewhere has gone on: there is more to compute. */
@@ -142,7 +134,7 @@ export class OpenRun {
     const isComplete = this.isComplete && this.input.now === undefined;
     const timelines = [...this.begun].map(([name, run]) => [name, run.timeline] as const);
     const { closing } = this.input.scenario;
-    this.findHits();
+    this.hits.read(this.history);
     return {
       computedUntil: Math.max(0, history.computedUntil),
       isComplete,
@@ -250,7 +242,7 @@ function failureOf({ failure, excess }: History): Failure | null {
 }
 
 /** Every event of a run at which one of the conditions is met, as far as the run has been read. */
-class Hits {
+export class Hits {
   readonly found: BreakHit[] = [];
   private lookedAt = 0;
   private committed = 0;

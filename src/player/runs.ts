@@ -1,6 +1,7 @@
 import { castOf } from '../components/cluster';
 import type { Moment, Parts } from '../components/contract';
 import type { Micros } from '../kernel/types';
+import { endOf } from '../scenario/runEnd';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';
 import { BOUNDS, type Bounds } from './bounds';
 import { History } from './history';
@@ -88,7 +89,9 @@ export class Runs {
     for (const history of [...this.kept.map((one) => one.history), this.followed ?? []].flat()) {
       if (this.castOf(history.input.actions) !== cast) continue;
       const parting = partingTime(history.input, input) ?? Number.POSITIVE_INFINITY;
-      const at = Math.min(parting, history.computedUntil + 1);
+      // The instant at which a run has failed is not whole.
+      const known = history.computedUntil + (history.failure === null ? 1 : 0);
+      const at = Math.min(parting, known, endOf(input.scenario, actions) + 1);
       if (at > (best?.at ?? 1)) best = { history, at };
     }
     return best === null

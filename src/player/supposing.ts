@@ -129,6 +129,12 @@ function futureOf(
   const hidden = new Set(
     idle.length < clients.length && hasClients ? idle.map(({ id }) => id) : [],
   );
+  // The list has checked what a timeline does.
+  const deeds = events.filter(isDeed).map(({ at, body }) => ({
+    at,
+    action: ((body as ScriptBody).action as unknown as UserAction).action,
+  }));
+  const heal = deeds.find(({ action }) => action.do === 'heal');
   return {
     scene: {
       ...rest,
@@ -146,10 +152,8 @@ function futureOf(
       wait: null,
       lasts: null,
     },
-    // The list has checked what a timeline does.
-    deeds: events
-      .filter(isDeed)
-      .map(({ body }) => ((body as ScriptBody).action as unknown as UserAction).action),
+    deeds: deeds.map(({ action }) => action),
+    healed: heal === undefined ? null : heal.at - from.at,
     ...upshotOf(before ?? [], after ?? [], from.at, isDrawn),
   };
 }
@@ -164,7 +168,7 @@ function upshotOf(
   after: readonly ViewObject[],
   since: number,
   isDrawn: (client: string) => boolean,
-): Omit<Future, 'scene' | 'deeds'> {
+): Omit<Future, 'scene' | 'deeds' | 'healed'> {
   const members = after.filter((one) => one.kind === 'member');
   const voters = members.filter(({ membership }) => membership === 'voter');
   const running = voters.filter(({ status }) => status === 'running').map(({ name }) => name);

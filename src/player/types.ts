@@ -175,6 +175,8 @@ export interface Future {
   readonly scene: Scene;
   /** What the scenario's timeline does meanwhile. */
   readonly deeds: readonly UserAction['action'][];
+  /** Microseconds until the timeline heals the network; null = it does not. */
+  readonly healed: number | null;
   /** Who takes itself for the leader; `after` = microseconds until it was elected, null = it led before. */
   readonly leaders: readonly {
     readonly name: string;
@@ -309,8 +311,11 @@ export interface Queries extends OfComponents {
   };
   /** The object as it was before the newest event; null when it was not there. */
   before: { ask: { readonly entity: string }; answer: ViewObject | null };
-  /** Where the run meets "pause when" conditions. */
-  breaks: { ask: { readonly specs: readonly BreakSpec[] }; answer: readonly BreakHit[] };
+  /** Where the run meets "pause when" conditions; `isSet` = it is to tell of these from now on, as it grows. */
+  breaks: {
+    ask: { readonly specs: readonly BreakSpec[]; readonly isSet?: true };
+    answer: readonly BreakHit[];
+  };
   /** What the run answers to the question of a lesson's step (counted from 0). */
   answer: { ask: { readonly step: number }; answer: QuestionAnswer | null };
   /** What is amiss with the lesson's questions and clauses; to be asked of a complete run. */

@@ -35,6 +35,10 @@ describe('the path', () => {
     expect(nextLesson('lost-acks')).toBe('bad-tuesday');
     expect(nextLesson(all.findLast(({ isBeside }) => !isBeside)?.id ?? '')).toBeNull();
     expect(nextLesson('no-such-lesson')).toBeNull();
+    const plan = '?plan=first-election,no-such-lesson,rollout,first-election';
+    expect(nextLesson('first-election', plan)).toBe('rollout');
+    expect(nextLesson('rollout', plan)).toBeNull();
+    expect(nextLesson('two-writers', plan)).toBe('first-election');
   });
 
   it('goes on where somebody stopped, else behind it, else with what was passed over', () => {

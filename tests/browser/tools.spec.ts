@@ -181,6 +181,10 @@ test.describe('sharing', () => {
     await page.keyboard.press('l');
     await expect(page.getByRole('dialog')).toContainText('No QR code: the link has');
     await expect(page.getByRole('dialog')).toContainText('opens on this computer only');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('q');
+    await page.getByLabel('Address of your page').pressSequentially('https://e.org/q');
+    await expect(page.getByRole('img', { name: /link: https:\/\/e\.org\/q$/ })).toBeVisible();
   });
 
   test('the scenario file holds what was done', async ({ page }) => {

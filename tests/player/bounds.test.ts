@@ -129,3 +129,34 @@ it('a branch that wakes a cluster for hours is compared before its end is comput
   expect(parted?.here?.at).toBeLessThan(10e6);
   expect(run.isComplete).toBe(false);
 });
+
+describe('a player that has played another run before', () => {
+  const input = inputOf(
+    `{ apiVersion: orrery/v1, kind: Scenario, metadata: { name: x, title: x }, until: 10s, timeline: [
+      { at: 2s, do: partition, groups: [[e1], [e2, e3]] }, { at: 5s, do: network, latency: 20ms }, { at: 8s, do: heal } ] }`,
+  );
+  const late: RunInput = { ...input, actions: [{ at: 9_900_000, action: { do: 'heal' } }] };
+  const opening = { at: 'start', branch: 'A', others: {}, breaks: [] } as const;
+
+  it('ends a run that is too large at the same event', async () => {
+    const ends = [];
+    for (const inputs of [[input, late], [late]]) {
+      const player = new InProcessPlayer({ ...BOUNDS, bytesPerRun: 100_000 });
+      for (const one of inputs) await player.load(one);
+      ends.push((await player.seek('end')).end);
+    }
+    expect(ends[0]).toEqual(ends[1]);
+  });
+
+  it('sets no breakpoint that it was only asked to count', async () => {
+    const player = new InProcessPlayer();
+    const heard: RunView[] = [];
+    const listener = { onGrown: (run: RunView) => heard.push(run), onRestarted: () => {} };
+    await player.open({ ...input, now: 4_000_000 }, opening, listener);
+    await player.query('trace', { from: 0 });
+    expect(await player.query('breaks', { specs: [{ kind: 'leader' }] })).not.toEqual([]);
+    await player.follow([], 5_000_000);
+    await expect.poll(() => heard.at(-1)?.computedUntil).toBe(5_000_000);
+    expect(heard.at(-1)?.hits).toEqual([]);
+  });
+});

@@ -1,7 +1,7 @@
 import type { Theme, View } from '../../store/view';
 
 /** Parameters of the window rather than of a moment. They stand before the `#`, where every link leaves them alone. */
-const OWN = /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin)=[^&]*))(?=&|$)/g;
+const OWN = /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin|plan)=[^&]*))(?=&|$)/g;
 
 /** Begins the keys of what a tab keeps of its class. */
 export const KEPT = 'orrery.class.';

@@ -140,9 +140,12 @@ export const FIRST_LESSON = all[0]?.id ?? '';
 
 /**
  * The next lesson on the path, past those beside it; who is beside it already goes on with the neighbour. null = this
- * was the last, or it stands nowhere on it.
+ * was the last, or it stands nowhere on it. A window whose address has a `plan` follows that one where it is on it.
  */
-export function nextLesson(id: string): string | null {
+export function nextLesson(id: string, search = globalThis.location?.search): string | null {
+  const named = new Set(new URLSearchParams(search).get('plan')?.split(','));
+  const plan = [...named].filter((one) => placeOnPath(one) < all.length);
+  if (plan.includes(id)) return plan[plan.indexOf(id) + 1] ?? null;
   const [here, ...after] = all.slice(placeOnPath(id));
   return after.find(({ isBeside }) => !isBeside || here?.isBeside)?.id ?? null;
 }

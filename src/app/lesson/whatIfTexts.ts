@@ -16,6 +16,8 @@ interface WhatIfTexts {
   readonly same: string;
   readonly leads: (name: string) => string;
   readonly elected: (name: string, after: string) => string;
+  readonly healedFirst: (name: string, after: string) => string;
+  readonly noSide: string;
   readonly backed: (name: string) => string;
   readonly believe: (names: readonly string[]) => string;
   readonly nobodyYet: string;
@@ -41,6 +43,9 @@ const en: WhatIfTexts = {
   same: 'The lesson comes to the same.',
   leads: (name) => `${name} still leads`,
   elected: (name, after) => `${name} is elected after ${after}`,
+  healedFirst: (name, after) =>
+    `only after the network has healed, ${after} later, is ${name} elected`,
+  noSide: 'no side has one',
   backed: (name) => `${name} leads with a majority`,
   believe: (names) =>
     `${names.join(' and ')} ${names.length > 1 ? 'lead' : 'leads'} without a majority`,
@@ -77,6 +82,9 @@ const ko: WhatIfTexts = {
   same: '레슨에서도 결과는 같아요.',
   leads: (name) => `${withParticle(name, '이/가')} 계속 이끌어요`,
   elected: (name, after) => `${after} 뒤에 ${withParticle(name, '이/가')} 뽑혀요`,
+  healedFirst: (name, after) =>
+    `${after} 뒤 네트워크가 이어지고 나서야 ${withParticle(name, '이/가')} 뽑혀요`,
+  noSide: '어느 쪽에도 과반수가 없어요',
   backed: (name) => `${withParticle(name, '은/는')} 과반수가 있는 리더예요`,
   believe: (names) => `${withParticle(names.join(', '), '은/는')} 과반수 없는 리더예요`,
   nobodyYet: '아직 리더가 없어요',
@@ -105,7 +113,7 @@ const NAMED = 2;
 
 /** Of leaders, of requests and of pods. `other` = the future that it is compared with. */
 function statementsOf(future: Future, other: Future, words: WhatIfTexts): string[][] {
-  const { leaders, hasMajority, requests, answered, pods } = future;
+  const { leaders, hasMajority, requests, answered, pods, healed } = future;
   const hasPods = pods.all + other.pods.all > 0;
   const unbacked = ({ leaders }: Future) =>
     leaders.filter((one) => !one.hasMajority).map(({ name }) => name);
@@ -114,14 +122,19 @@ function statementsOf(future: Future, other: Future, words: WhatIfTexts): string
     .filter((one) => one.hasMajority)
     .map(({ name, after }) =>
       after !== null
-        ? words.elected(name, printDuration(after))
+        ? healed !== null && healed <= after
+          ? words.healedFirst(name, printDuration(healed))
+          : words.elected(name, printDuration(after))
         : there.includes(name)
           ? words.backed(name)
           : words.leads(name),
     );
   // Beside a leader that counts, one that is cut off in both runs is no news.
   const stale = backed.length > 0 ? here.filter((name) => !there.includes(name)) : here;
-  const led = stale.length > 0 ? [...backed, words.believe(stale)] : backed;
+  const led =
+    stale.length > 0
+      ? [...backed, words.believe(stale), ...(hasMajority ? [] : [words.noSide])]
+      : backed;
   const areAlike = new Set(requests.map(({ label }) => label)).size < requests.length;
   return [
     led.length > 0 ? led : [hasMajority ? words.nobodyYet : words.noMajority],
@@ -145,7 +158,7 @@ export function sentencesOf(
   return {
     // Names and commands keep their small letters.
     stopped: joined(here.flat()).replace(
-      /^(nobody|there)\b/,
+      /^(nobody|only|there)\b/,
       (word) => word[0]?.toUpperCase() + word.slice(1),
     ),
     lesson:

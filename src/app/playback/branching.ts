@@ -220,7 +220,7 @@ export function createBranching({ store, query, seen, pause, play, idle, show }:
       });
       return inTurn(async () => {
         const { breaks } = store.getState().marks;
-        const hits = breaks.length === 0 ? [] : await query('breaks', { specs: breaks });
+        const hits = await query('breaks', { specs: breaks, isSet: true });
         if (store.getState().marks.breaks === breaks)
           store.setState(({ marks }) => ({ marks: { ...marks, hits } }));
       });

@@ -1,5 +1,5 @@
 import './qrCode.css';
-import { type KeyboardEvent, type ReactNode, useMemo } from 'react';
+import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { encode } from 'uqr';
 import { printNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
@@ -24,7 +24,12 @@ interface QrScreenProps {
  */
 export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
+  /** An address of the presenter's own, which leads to a link that is too long. */
+  const [own, setOwn] = useState('');
+  const isTooLong = url.length > QR_MAX;
+  const coded = isTooLong ? own.trim() : url;
   function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
+    if (event.target instanceof HTMLInputElement && !event.key.startsWith('Page')) return;
     const command = lessonCommandFor(event) ?? anywhereCommandFor(event);
     // These go on to the page, which hears keys again once the dialog is closed.
     const isOfPage = command === 'present' || command === 'speaker';
@@ -41,16 +46,27 @@ export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
     >
       {(close) => (
         <>
-          {url.length > QR_MAX ? (
-            <p role="alert">{words.qrTooLong(printNumber(url.length), QR_MAX)}</p>
-          ) : (
-            url !== '' && <QrCode text={url} label={words.qrLabel(url)} />
+          {coded !== '' && <QrCode text={coded} label={words.qrLabel(coded)} />}
+          {isTooLong && coded === '' && (
+            <p role="alert">
+              {words.qrTooLong(printNumber(url.length), QR_MAX)} {words.qrRemedy}
+            </p>
+          )}
+          {isTooLong && (
+            <input
+              type="url"
+              maxLength={QR_MAX}
+              aria-label={words.qrOwn}
+              placeholder={words.qrOwn}
+              value={own}
+              onChange={({ target }) => setOwn(target.value)}
+            />
           )}
           <h2 id="qr-line" tabIndex={-1} data-first-focus="">
             {line}
           </h2>
           {children}
-          {isLocal(url) && <p>{words.local}</p>}
+          {isLocal(coded || url) && <p>{words.local}</p>}
           <button type="button" className="quiet" aria-label={words.close} onClick={close}>
             <span aria-hidden="true">✕</span>
           </button>

@@ -27,6 +27,8 @@ interface ShareTexts {
   readonly copied: string;
   readonly failed: string;
   readonly qr: string;
+  readonly qrRemedy: string;
+  readonly qrOwn: string;
   readonly qrLabel: (title: string) => string;
   /** Why there is no code. */
   readonly qrTooLong: (length: string, most: number) => string;
@@ -85,6 +87,8 @@ const en: ShareTexts = {
   copied: 'Copied',
   failed: 'Not copied: take it from the field',
   qr: 'QR code',
+  qrRemedy: 'Copy it from Share to your course page, and have that page’s address shown here.',
+  qrOwn: 'Address of your page',
   qrLabel: (title) => `QR code of the link: ${title}`,
   qrTooLong: (length, most) =>
     `No QR code: the link has ${length} characters, and codes of more than ${most} do not scan from a projector.`,
@@ -145,6 +149,8 @@ const ko: ShareTexts = {
   copied: '복사했어요',
   failed: '복사하지 못했어요. 칸에서 가져가세요',
   qr: 'QR 코드',
+  qrRemedy: '공유에서 링크를 복사해 강의 페이지에 올리고, 그 페이지 주소를 여기에 넣으세요.',
+  qrOwn: '내 페이지 주소',
   qrLabel: (title) => `링크의 QR 코드: ${title}`,
   qrTooLong: (length, most) =>
     `QR 코드가 없어요. 링크가 ${length}자인데, ${most}자가 넘는 코드는 프로젝터에서 읽히지 않아요.`,

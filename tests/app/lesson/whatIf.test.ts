@@ -16,7 +16,7 @@ describe("a lesson's what-if", () => {
   it('says what each run has come to, and makes no branch', async () => {
     const { futures, store } = await suppose(5, 'e5', 6);
     expect(sentencesOf(futures, 'en')).toEqual({
-      stopped: 'e1 and e4 lead without a majority; put x=2 waits for its answer.',
+      stopped: 'e1 and e4 lead without a majority; no side has one; put x=2 waits for its answer.',
       lesson: 'In the lesson, e4 leads with a majority; put x=2 gets “ok”.',
     });
     expect(store.getState().branches.list).toHaveLength(1);
@@ -45,7 +45,9 @@ describe("a lesson's what-if", () => {
   it('has the network heal when it plays on, though x=2 was never committed', async () => {
     const { futures } = await suppose(5, 'e4', null);
     expect(futures.stopped.deeds.map((deed) => deed.do)).toEqual(['put', 'heal']);
-    expect(sentencesOf(futures, 'en').stopped).toMatch(/^e\d is elected .*x=2 is left in doubt/);
+    expect(sentencesOf(futures, 'en').stopped).toMatch(
+      /^Only after the network has healed, .* is e\d elected.*x=2 is left in doubt/,
+    );
   });
 });
 

@@ -165,6 +165,8 @@ describe('the shell', () => {
     expect(run('get cm no >/dev/null 2>&1')).toEqual({ stdout: '', stderr: '', exit: 1 });
     expect(run('get cm no 2>&1 >/dev/null').stderr).toContain('NotFound');
     expect(run('delete cm one 2>log').stderr).toMatch(/^sh: 2> is modelled as/);
+    expect(run("get cm one | awk 'NR>1 {print $2, $1}'").stdout).toMatch(/^\d one\n$/);
+    expect(run("get cm | awk '{sum += $2}'").stderr).toContain('only columns are modelled');
     expect(run('get cm -o name | grep one | xargs kubectl delete').stdout).toMatch(/"one" deleted/);
   });
 });

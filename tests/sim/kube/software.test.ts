@@ -14,6 +14,7 @@ describe('what a container does is told by its command, or by its image', () => 
     ['sleep 1m; exit 4', 60, 4],
     ['echo hello && sleep 2 && false', 2, 1],
     ['false || exit 7', 0, 7],
+    ['/bin/false', 0, 1],
     ['false && sleep 9', 0, 1],
     ['false; exit $?', 0, 1],
     ['set -eu; false || sleep 1; false; sleep 9', 1, 1],

@@ -136,7 +136,7 @@ function* runWords([name, ...words]: readonly string[], machine: Machine): Progr
   const tool = Object.hasOwn(TOOLS, name) ? TOOLS[name] : undefined;
   if (tool === undefined) {
     machine.err(
-      `sh: ${name}: command not found; there is kubectl, xargs kubectl, sleep, ${Object.keys(TOOLS).join(', ')}\n`,
+      `sh: ${name}: command not found; there is kubectl, xargs kubectl, sleep, ${Object.keys(TOOLS).join(', ')}${name === 'jq' ? '; kubectl itself picks fields with -o jsonpath' : ''}\n`,
     );
     return 127;
   }
@@ -221,6 +221,21 @@ const TOOLS: Readonly<Record<string, Tool>> = {
       return ended(
         lines.filter((_, i) => hits.slice(Math.max(0, i - after), i + before + 1).includes(true)),
       );
+    },
+  },
+  awk: {
+    options: NONE,
+    run([program = '', ...files], _, machine) {
+      const [, skipped = '0', columns] =
+        /^\s*(?:NR\s*>\s*(\d+)\s*)?\{\s*print ([$\dNF, ]+)\}\s*$/.exec(program) ?? [];
+      const wanted = columns?.split(',').map((one) => /^ *\$(\d+|NF) *$/.exec(one)?.[1]);
+      if (wanted === undefined || wanted.includes(undefined))
+        throw new Error("only columns are modelled: 'NR>1 {print $1, $NF}'");
+      const print = (line: string) => {
+        const fields = [line.replace(/\n$/, ''), ...line.trim().split(/\s+/)];
+        return `${wanted.map((one) => fields.at(one === 'NF' ? -1 : Number(one)) ?? '').join(' ')}\n`;
+      };
+      return linesOf(files, machine).slice(Number(skipped)).map(print).join('');
     },
   },
   head: cutting((lines, count) => lines.slice(0, count)),

@@ -168,8 +168,9 @@ function run(
     const [first = '', ...others] = all.filter((word) => !/^(do|then|else)$/.test(word));
     const [name = '', ...given] = first === 'exec' ? others : [first, ...others];
     if (name === 'exit' && (given[0] ?? '$?') === '$?') break;
-    exitCode = name === 'false' ? 1 : 0;
-    doubted = mayFail(name.replace(/^.*\//, ''), given) ? all : null;
+    const program = name.replace(/^.*\//, '');
+    exitCode = program === 'false' ? 1 : 0;
+    doubted = mayFail(program, given) ? all : null;
     if (name === 'set' && given.some((word) => /^[-+]\w*e|^errexit$/.test(word)))
       endsOnError = given[0]?.startsWith('-') === true;
     if (endsOnError && exitCode !== 0 && !/&&|\|\|/.test(statements[i + 1]?.glue ?? '')) break;
@@ -192,7 +193,7 @@ function run(
       else if (isBusy) guessed?.('idles', all);
       // Loops in manifests are those that never end.
       at = Number.POSITIVE_INFINITY;
-    } else if (!/^(false|touch)$/.test(name) && !QUICK.test(name.replace(/^.*\//, ''))) {
+    } else if (program !== 'false' && name !== 'touch' && !QUICK.test(program)) {
       guessed?.(all.some((word) => GREEDY.test(word)) ? 'idles' : 'runs', all);
       const isFirst = first === 'exec' || statements.length === 1;
       return done({
