@@ -87,7 +87,7 @@ describe("a window's address", () => {
 
   test('has each parameter of the reference of links moved before the #', () => {
     const examples = [...readFileSync('docs/links.md', 'utf8').matchAll(/^\| `\?(.+=.+?)`/gm)];
-    expect(examples).toHaveLength(6);
+    expect(examples).toHaveLength(7);
     for (const [, query] of examples)
       expect(opened(`#/s/a?${query}&step=2`)).toEqual({
         role: expect.stringMatching(/embed|speaker|mirror|follower/),
