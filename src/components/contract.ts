@@ -441,9 +441,9 @@ export interface Past {
   event(id: EventId): SimEvent | undefined;
   /**
    * The same for `runIndex`, which reads a run from its start. Where a long run has forgotten events, it ends behind
-   * what was looked at, and throws now and then, to be asked again when others have had a turn.
+   * what was looked at unless `isWhole`, and throws now and then, to be asked again when others have had a turn.
    */
-  inTurn(id: EventId): SimEvent | undefined;
+  inTurn(id: EventId, isWhole?: true): SimEvent | undefined;
   /** The world after `step` events. */
   worldAt(step: number): ClusterWorld;
   /** Runs the event behind `step` again, for whoever listens to how it happens. */

@@ -5,12 +5,13 @@ import type { ChartView, Moment, Past } from './contract';
 
 /**
  * An index of a run's events, each added once. It catches up whenever it is asked for: a run grows, and one that is
- * followed does so even after it was complete. It has at least the events before any moment that is asked about.
+ * followed does so even after it was complete. It has at least the events before any moment that is asked about,
+ * and all that are computed for whoever says `isWhole`.
  */
 export function runIndex<I>(
   empty: () => I,
   add: (index: I, event: SimEvent) => void,
-): (history: Read) => I {
+): (history: Read, isWhole?: true) => I {
   const known = new WeakMap<object, { readonly index: I; length: number }>();
   const keptOf = (history: Read) => {
     const kept = known.get(history) ?? { index: empty(), length: 0 };
@@ -23,10 +24,11 @@ export function runIndex<I>(
     add(kept.index, event);
     kept.length += 1;
   };
-  return (history) => {
+  return (history, isWhole) => {
     const kept = keptOf(history);
+    const next = () => history.inTurn(kept.length, isWhole);
     inUse.add(follow);
-    for (let event = history.inTurn(kept.length); event; event = history.inTurn(kept.length))
+    for (let event = next(); event !== undefined; event = next())
       if (history.isLong) for (const one of inUse) one(history, event);
       else follow(history, event);
     return kept.index;

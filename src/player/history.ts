@@ -168,9 +168,9 @@ export class History {
     return this.pages.holds(id);
   }
 
-  inTurn(id: number): SimEvent | undefined {
+  inTurn(id: number, isWhole?: true): SimEvent | undefined {
     if (this.holds(id)) return this.event(id);
-    if (id >= this.seenUntil) return undefined;
+    if (id >= this.seenUntil && !isWhole) return undefined;
     this.pages.fetch(id);
     throw new Interrupted();
   }

@@ -139,7 +139,7 @@ const inquiries: {
       .flatMap(({ action }, i) => (here.includes(i) && !there.includes(i) ? [action] : []));
   },
   notes: ({ history, branch }, { reason, actions }) => [
-    ...notesOf(reason)(actions === undefined ? history : branch(actions)),
+    ...notesOf(reason)(actions === undefined ? history : branch(actions), true),
   ],
   scene: (place, { step }, components) => sceneOf(place, step, components),
   scenery: (place, ask, components) =>
@@ -180,7 +180,10 @@ const inquiries: {
   whatIf: async (...asked) => (await import('./supposing')).whatIf(...asked),
 };
 
-const notesByReason = new Map<string, (history: History) => Queries['notes']['answer']>();
+const notesByReason = new Map<
+  string,
+  (history: History, isWhole: true) => Queries['notes']['answer']
+>();
 
 function notesOf(reason: string) {
   const index =

@@ -65,11 +65,13 @@ export class OpenRun {
   /** Computes some more. */
   grow(): void {
     if (this.underway === null) return;
-    const from = performance.now();
-    this.underway.extend(this.slice);
-    this.hits.read(this.history);
-    const pace = SLICE_MILLIS / Math.max(0.1, performance.now() - from);
-    this.slice = Math.ceil(this.slice * Math.min(2, Math.max(0.1, pace)));
+    // Breakpoints are looked for in what there is, before any of it is forgotten.
+    if (this.hits.read(this.history) && !this.underway.isComplete) {
+      const from = performance.now();
+      this.underway.extend(this.slice);
+      const pace = SLICE_MILLIS / Math.max(0.1, performance.now() - from);
+      this.slice = Math.ceil(this.slice * Math.min(2, Math.max(0.1, pace)));
+    }
     this.pass();
   }
 
@@ -95,7 +97,7 @@ export class OpenRun {
 
   /** Goes on to the next branch when one has been computed. */
   private pass(): void {
-    while (this.underway?.isComplete === true) {
+    while (this.underway?.isComplete === true && this.hits.read(this.history)) {
       const next = this.ahead.shift();
       this.underway = next === undefined ? null : this.runs.begin(next.actions);
       if (next !== undefined && next.name !== '' && this.underway !== null)

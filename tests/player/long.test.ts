@@ -92,8 +92,7 @@ describe('a run that is too long to be held', () => {
     expect([told.bands, told.cuts]).toEqual([all.bands, all.cuts]);
   });
 
-  it('answers a question about all of its past in turns', async () => {
-    await seek('end');
+  it('answers a question about all of it in turns', async () => {
     const order: string[] = [];
     const notes = ask('notes', { reason: 'answer' }).finally(() => order.push('notes'));
     await ask('event', { id: 0 }).finally(() => order.push('event'));
@@ -105,6 +104,13 @@ describe('a run that is too long to be held', () => {
     await seek('end');
     expect(await ask('breaks', { specs: [{ kind: 'leader' }] })).not.toEqual([]);
     await ask('chart', { entity: 'etcd/e1' });
+    const breaks = [{ kind: 'failed' }] as const;
+    let last: RunView | null = null;
+    const listener = { onGrown: (run: RunView) => (last = run), onRestarted: () => {} };
+    last = (await long.open(input, { at: 'start', branch: 'A', others: {}, breaks }, listener)).run;
+    await expect.poll(() => last?.isComplete, { timeout: 60_000 }).toBe(true);
+    expect(last.hits).toEqual(await whole.query('breaks', { specs: breaks }));
+    expect(last.hits).not.toEqual([]);
   });
 
   it('tells the page when the cursor has brought other events into the timeline', async () => {

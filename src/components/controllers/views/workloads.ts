@@ -92,7 +92,7 @@ export const AT_ONCE = 300_000;
 
 /** When its counts have changed and settled, in all that is computed; of every workload where `id` is ''. */
 export function workloadTurns({ history }: Moment, { id }: { readonly id: string }): Micros[] {
-  const { versions, children } = pastOf(history);
+  const { versions, children } = pastOf(history, true);
   const family =
     id === ''
       ? new Set([...children.values()].flatMap((ids) => [...ids]))
