@@ -65,7 +65,7 @@ figure: stores
 lesson:
   - stop: { moment: agreed, plus: 3ms }
     from: 499ms
-    show: [first, second, names, owners, writers, aboard, values, answers]
+    show: [first, second, names, owners, writers, values, answers]
     fly:
       - { type: Request, from: single/c1, first: 1 }
       - { type: Request, from: copies/c1, first: 1 }
@@ -95,14 +95,14 @@ lesson:
     noteRef: E3
   - stop: { moment: far, plus: 6ms }
     clauses:
-      - en: "Copies never differ (C), and everyone is answered (A)."
-        ko: "값이 어긋나지 않고(C), 모두가 답을 받아요(A)."
+      - en: "Copies never differ (C, consistency), and everyone is answered (A, availability)."
+        ko: "값이 어긋나지 않고(C, 일관성), 모두가 답을 받아요(A, 가용성)."
       - en: "Such databases are sold as “CA”."
         ko: "이런 데이터베이스를 “CA”라고들 해요."
     noteRef: E3
   - stop: { moment: cut, plus: 20ms }
     from: { moment: cut, plus: -5ms }
-    show: [first, second, names, owners, writers, aboard, values]
+    show: [first, second, names, owners, writers, values]
     clauses:
       - en: "Then the link to n3 fails: a partition."
         ko: "그런데 n3으로 가는 연결이 끊겨요. 분할이에요."
@@ -138,7 +138,7 @@ lesson:
   - stop: { moment: refused }
     answers: true
     from: { moment: asked, plus: -1ms }
-    show: [first, second, names, owners, writers, aboard, values, answers]
+    show: [first, second, names, owners, writers, values, answers]
     fly:
       - { type: Request, from: copies/c1, first: 1 }
       - { type: Prepare, to: copies/n2, first: 1 }
@@ -160,7 +160,7 @@ lesson:
         when: { moment: silent, plus: 1ms }
     noteRef: E3
   - stop: { moment: silent, plus: 2ms }
-    show: [first, second, names, owners, writers, aboard, values, answers, letters]
+    show: [first, second, names, owners, writers, values, answers, letters]
     clauses:
       - en: "Both kept C, and both lost A."
         ko: "둘 다 C는 지켰지만 A를 잃었어요."
@@ -170,8 +170,8 @@ lesson:
   - stop: { moment: silent, plus: 3ms }
     show: [first, names, owners, writers, aboard, values, answers]
     clauses:
-      - en: "Only the writer on n1 itself noticed nothing:"
-        ko: "아무 일 없던 것은 n1에서 바로 쓰는 쪽뿐이에요."
+      - en: "With one copy, a writer on n1 itself noticed nothing:"
+        ko: "사본이 하나일 때, n1에서 바로 쓰는 쪽은 아무 일 없었어요."
       - en: "it needs one machine, and no link that could be cut."
         ko: "머신 한 대면 되니 끊길 연결이 없어요."
     noteRef: E3

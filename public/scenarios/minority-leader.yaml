@@ -143,8 +143,8 @@ lesson:
       - en: The writer hears nothing and gives up.
         ko: 쓰는 쪽은 응답을 못 받고 포기해요.
         when: { moment: gave-up }
-      - en: It cannot know that x=1 stays dashed, not committed.
-        ko: x=1이 커밋되지 않고 점선으로 남은 줄은 알 수 없어요.
+      - en: x=1 is stored, but not committed (dashed). The writer cannot know.
+        ko: x=1은 저장됐지만 커밋되지 않았어요(점선). 쓰는 쪽은 알 수 없어요.
         when: { moment: gave-up }
     noteRef: E2
   - stop: { moment: new-leader }

@@ -44,7 +44,9 @@ test('"What if it stops now?" stays in the figure, and leads back to the step or
   async function suppose(): Promise<void> {
     await e4.locator('.body').click({ force: true });
     await page.getByRole('button', { name: 'What if it stops now?' }).click();
-    await expect(page.locator('.say')).toContainText('e4 stops. e1 leads without a majority.');
+    await expect(page.locator('.say')).toContainText(
+      'e4 stops. No side has a majority, so e1 can commit nothing.',
+    );
   }
   await suppose();
   await expect(e4).toHaveAttribute('aria-label', /stopped/);
@@ -55,7 +57,8 @@ test('"What if it stops now?" stays in the figure, and leads back to the step or
   await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
   await expect(page.locator('#stage')).toBeFocused();
   await suppose();
-  await page.getByRole('button', { name: 'Play on anyway' }).click();
+  await expect(page.getByRole('button', { name: 'Play on anyway' })).toBeVisible();
+  await page.keyboard.press('PageDown');
   await expect(page.locator('.what-if-note')).toContainText('heal the network');
   await page.keyboard.press('e');
   await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();

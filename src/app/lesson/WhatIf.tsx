@@ -1,5 +1,5 @@
 import './whatIf.css';
-import { useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { figureOf } from '../../components/panels';
 import type { Queries } from '../../player/types';
 import { printDuration } from '../../ui/narration';
@@ -50,6 +50,12 @@ export default function WhatIf({ member }: { readonly member: string }) {
     };
   }, [session, left, member, question]);
 
+  const playOn = useCallback(() => {
+    setFutures(null);
+    setSide('stopped');
+    setQuestion(null);
+  }, []);
+
   const watching = useMemo((): Watching => {
     const scene = futures === null || futures === 'failed' ? null : futures[side].scene;
     const screening = createScreening({ store, scene: async () => scene, clock: browserClock });
@@ -75,12 +81,16 @@ export default function WhatIf({ member }: { readonly member: string }) {
     const moves: Moves = {
       ...lesson.moves,
       // A clicker has these two only: neither may lose the lecturer his step.
-      next: () => (screening.screen.getState().state === 'playing' ? screening.finish() : back()),
+      next() {
+        if (screening.screen.getState().state === 'playing') screening.finish();
+        else if (futures !== 'failed' && futures?.isHeld && side === 'stopped') playOn();
+        else back();
+      },
       back,
       explore: () => void explore(),
     };
     return { screening, moves };
-  }, [store, session, lesson, left, member, futures, side]);
+  }, [store, session, lesson, left, member, futures, side, playOn]);
   useEffect(() => {
     const { screening } = watching;
     if (futures !== null && futures !== 'failed') screening.go(left.step, 'playing');
@@ -91,15 +101,7 @@ export default function WhatIf({ member }: { readonly member: string }) {
     <WatchingContext value={watching}>
       <LessonBar />
       <Said member={member} futures={futures} side={side} />
-      <Stage
-        futures={futures === 'failed' ? null : futures}
-        side={side}
-        onPlayOn={() => {
-          setFutures(null);
-          setSide('stopped');
-          setQuestion(null);
-        }}
-      />
+      <Stage futures={futures === 'failed' ? null : futures} side={side} onPlayOn={playOn} />
       <Ways member={member} side={side} onSide={setSide} />
     </WatchingContext>
   );

@@ -17,7 +17,7 @@ interface WhatIfTexts {
   readonly leads: (name: string) => string;
   readonly elected: (name: string, after: string) => string;
   readonly healedFirst: (name: string, after: string) => string;
-  readonly noSide: string;
+  readonly noSide: (names: readonly string[]) => string;
   readonly backed: (name: string) => string;
   readonly believe: (names: readonly string[]) => string;
   readonly nobodyYet: string;
@@ -45,7 +45,7 @@ const en: WhatIfTexts = {
   elected: (name, after) => `${name} is elected after ${after}`,
   healedFirst: (name, after) =>
     `only after the network has healed, ${after} later, is ${name} elected`,
-  noSide: 'no side has one',
+  noSide: (names) => `no side has a majority, so ${names.join(' and ')} can commit nothing`,
   backed: (name) => `${name} leads with a majority`,
   believe: (names) =>
     `${names.join(' and ')} ${names.length > 1 ? 'lead' : 'leads'} without a majority`,
@@ -66,7 +66,7 @@ const en: WhatIfTexts = {
         ? 'there is no pod'
         : `the pod is ${ready === 0 ? 'not ' : ''}ready`,
   shown: (span) => `These are the next ${span}.`,
-  meanwhile: (deeds) => `Meanwhile the lesson does its part: ${deeds}.`,
+  meanwhile: (deeds) => `As in the lesson, we also ${deeds}.`,
   held: 'It ends here: the lesson has a question about what follows.',
   playOn: 'Play on anyway',
   back: (number) => `Back to step ${number}`,
@@ -84,7 +84,8 @@ const ko: WhatIfTexts = {
   elected: (name, after) => `${after} 뒤에 ${withParticle(name, '이/가')} 뽑혀요`,
   healedFirst: (name, after) =>
     `${after} 뒤 네트워크가 이어지고 나서야 ${withParticle(name, '이/가')} 뽑혀요`,
-  noSide: '어느 쪽에도 과반수가 없어요',
+  noSide: (names) =>
+    `어느 쪽에도 과반수가 없어 ${withParticle(names.join(', '), '은/는')} 아무것도 커밋하지 못해요`,
   backed: (name) => `${withParticle(name, '은/는')} 과반수가 있는 리더예요`,
   believe: (names) => `${withParticle(names.join(', '), '은/는')} 과반수 없는 리더예요`,
   nobodyYet: '아직 리더가 없어요',
@@ -133,7 +134,7 @@ function statementsOf(future: Future, other: Future, words: WhatIfTexts): string
   const stale = backed.length > 0 ? here.filter((name) => !there.includes(name)) : here;
   const led =
     stale.length > 0
-      ? [...backed, words.believe(stale), ...(hasMajority ? [] : [words.noSide])]
+      ? [...backed, hasMajority ? words.believe(stale) : words.noSide(stale)]
       : backed;
   const areAlike = new Set(requests.map(({ label }) => label)).size < requests.length;
   return [
@@ -158,7 +159,7 @@ export function sentencesOf(
   return {
     // Names and commands keep their small letters.
     stopped: joined(here.flat()).replace(
-      /^(nobody|only|there)\b/,
+      /^(no|nobody|only|there)\b/,
       (word) => word[0]?.toUpperCase() + word.slice(1),
     ),
     lesson:

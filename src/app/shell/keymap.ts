@@ -324,7 +324,8 @@ export function useKeyboard<C>(
       if (event.defaultPrevented || event.isComposing) return;
       const target = event.target instanceof Element ? event.target : null;
       if (isKeptBy(target, event) || (box && !box.current?.contains(target))) return;
-      const command = find(event, characters);
+      // Letters that are meant for a console which is still on its way are no shortcuts.
+      const command = find(event, characters && !document.getElementById('console-comes'));
       if (command === null) return;
       event.preventDefault();
       run(command);

@@ -132,7 +132,7 @@ export function Stage({ layout }: { layout: Layout }) {
           {layout !== 'article' && <Branches />}
         </div>
         {isSeen ? <TimelineStrip layout={strip} /> : <TimelineRoom layout={strip} />}
-        {isDocked && <Dock layout={layout} />}
+        {isDocked && <Dock layout={layout} meanwhile={<i id="console-comes" hidden />} />}
       </div>
     </InTurn>
   );

@@ -16,7 +16,8 @@ describe("a lesson's what-if", () => {
   it('says what each run has come to, and makes no branch', async () => {
     const { futures, store } = await suppose(5, 'e5', 6);
     expect(sentencesOf(futures, 'en')).toEqual({
-      stopped: 'e1 and e4 lead without a majority; no side has one; put x=2 waits for its answer.',
+      stopped:
+        'No side has a majority, so e1 and e4 can commit nothing; put x=2 waits for its answer.',
       lesson: 'In the lesson, e4 leads with a majority; put x=2 gets “ok”.',
     });
     expect(store.getState().branches.list).toHaveLength(1);

@@ -275,7 +275,8 @@ function nodesOf(input: ExploreInput, { nodes: area, gate, cpus, scale, isNarrow
     const closed = node?.isCordoned ? 'cordoned' : node?.isTainted ? 'tainted' : '';
     const own = node?.isReady === true ? closed : 'notReady';
     const state = status === 'running' ? own : status;
-    const detail = state === '' ? said.free(free / 1_000) : said[state];
+    const why = state === 'notReady' && !node ? 'unregistered' : state;
+    const detail = why === '' ? said.free(free / 1_000) : said[why];
     const text = shortened(name, area.width - widthOf(detail, 12) - 8, 12);
     const y = bar.y - 6;
     const words: Word[] = [

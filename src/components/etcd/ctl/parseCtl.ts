@@ -173,7 +173,10 @@ function takeGlobals(line: readonly string[]) {
   }
   const astray = endpoints.find((one) => /^https:|:(?!2379\b)\d+\/?$/.test(one));
   if (astray !== undefined)
-    return problem(`no member listens at ${astray}`, `write http://${hostOf(astray)}:2379`);
+    return problem(
+      `no member listens at ${astray}`,
+      `${astray.startsWith('https:') ? 'a real cluster wants TLS, which Orrery does not model: ' : ''}write http://${hostOf(astray)}:2379`,
+    );
   const user = userOf(given['--user'] ?? '', given['--password'] ?? '');
   if (isProblem(user)) return user;
   const format = FORMATS.find((name) => name === (given['--write-out'] ?? 'simple'));
