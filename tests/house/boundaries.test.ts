@@ -22,6 +22,7 @@ const LAYERS: readonly (readonly [string, RegExp, RegExp])[] = [
     /^(valibot|es-hangul|js-yaml|yaml|shell-quote|rfc6902|@marcbachmann\/cel-js)$/,
   ],
   ['scenario', /^src\/scenario\//, /^(valibot|yaml)$/],
+  ['search', /^src\/search\//, /^valibot$/],
   ['player', /^src\/player\//, /^$/],
   ['store', /^src\/store\//, /^zustand\/vanilla$/],
   [

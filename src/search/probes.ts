@@ -1,0 +1,229 @@
+import type { ObjectOutcome } from '../components/apiserver/objectOutcome';
+import type { ClusterWorld, Watched } from '../components/contract';
+import { memberName, membersIn } from '../components/etcd/members';
+import { labelOfEntry } from '../components/etcd/observe';
+import { majority } from '../components/etcd/raft/commit';
+import type { RaftWitness } from '../components/etcd/raft/invariants';
+import { isUpToDate, lastIndex, lastTerm, termAt } from '../components/etcd/raft/log';
+import type { MemberState } from '../components/etcd/types';
+import { allocatableOf, requestsOf } from '../components/scheduler/sim/podRequests';
+import type { Micros, SimEvent } from '../kernel/types';
+import { keyOf } from '../kube/api';
+import type { Deployment, KubeObject, Node, Pod } from '../kube/types';
+import { outcomeOf } from '../scenario/outcome';
+
+/** What is looked for, as functions of a run's events. They keep nothing, so that a run can go on from any instant. */
+
+export interface Reading<M = unknown> {
+  /** 1 = it holds; below that, how near the run is. Only the order of the values means anything. */
+  readonly near: number;
+  /** Of what it holds, as a link selects it: `pod/default/web-1`; absent = of the event. */
+  readonly about?: string;
+  /** What the probe is given with the next event. */
+  readonly memory?: M;
+}
+
+/** Returns the reading after an event, which is the one `before` where the event changes nothing. */
+export type Probe<M = unknown> = (
+  before: Reading<M>,
+  event: SimEvent,
+  world: ClusterWorld,
+  watched: Watched,
+) => Reading<M>;
+
+/** The clients that questions about writes and reads add to a cluster, and their key. */
+export const STEADY = { writer: 'steady-writer', reader: 'steady-reader', key: 'count' } as const;
+
+const OF_RAFT = new Set(['role', 'append', 'truncate', 'commit', 'vote']);
+
+function movesRaft({ kind, notes }: SimEvent): boolean {
+  return kind === 'action' || notes.some(({ reason }) => OF_RAFT.has(reason));
+}
+
+/** How near Raft is to breaking a promise, whichever of its rules is missing: the steps that its proof rules out. */
+function peril(world: ClusterWorld): number {
+  const { violations, committed } = world.witness as RaftWitness;
+  if (violations.length > 0) return 0.9;
+  const members = membersIn(world).filter(({ raft }) => raft.config.voters.includes(raft.id));
+  const newest = committed.last ?? null;
+  const lacks = ({ disk: { log } }: MemberState) =>
+    committed.length > log.snapshot.index && termAt(log, committed.length) !== newest?.term;
+  const couldWin = ({ disk: { log }, raft }: MemberState) =>
+    members.filter(({ disk }) => isUpToDate(disk.log, lastIndex(log), lastTerm(log))).length >=
+    majority(raft.config.voters.length);
+  // Whoever lacks what is committed would get a majority's votes, by what their disks hold.
+  if (newest !== null && members.some((one) => lacks(one) && couldWin(one))) return 0.8;
+  let near = 0;
+  for (const { raft: one } of members)
+    for (const { raft: other } of members) {
+      if (one === other) continue;
+      const last = lastIndex(other.log);
+      const own = termAt(one.log, last);
+      const leads = one.role === 'leader' && one.term > other.term;
+      // Two logs differ at one place; worse, if the older entry is a newer leader's.
+      if (own !== null && own < lastTerm(other.log)) near = Math.max(near, leads ? 0.6 : 0.4);
+      else if (leads && own === null) near = Math.max(near, 0.2);
+      else if (one.role === 'candidate' && other.role !== 'follower' && one.term === other.term)
+        near = Math.max(near, 0.1);
+    }
+  return near;
+}
+
+export const brokenPromise: Probe = (before, event, world) => {
+  if ((world.witness as RaftWitness).violations.length > 0) return { near: 1 };
+  return movesRaft(event) ? { near: peril(world) } : before;
+};
+
+export const twoLeaders: Probe = (before, event, world) => {
+  if (!movesRaft(event)) return before;
+  const roles = membersIn(world).flatMap(({ status, raft }) =>
+    status === 'stopped' ? [] : raft.role,
+  );
+  const leaders = roles.filter((role) => role === 'leader').length;
+  const standing = roles.filter((role) => role !== 'follower').length;
+  return { near: leaders > 1 ? 1 : leaders === 1 && standing > 1 ? 0.5 : 0 };
+};
+
+/** An "ok" that one of the steady clients has heard, and the entry that it stands for; index 0 = the key is not there. */
+interface Heard {
+  readonly at: Micros;
+  readonly sentAt: Micros;
+  readonly isRead: boolean;
+  readonly index: number;
+  readonly term: number;
+}
+
+function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
+  const answer = notes.find(({ reason, data }) => reason === 'answer' && data.outcome === 'ok');
+  if (answer?.about !== STEADY.writer && answer?.about !== STEADY.reader) return null;
+  const { label, text, member, sentAt } = answer.data;
+  const isRead = answer.about === STEADY.reader;
+  const written = isRead ? `${STEADY.key}=${text}` : String(label).replace('put ', '');
+  const log = membersIn(world).find(({ raft }) => raft.id === memberName(String(member)))?.raft.log;
+  const entry = log?.entries.slice().findLast((one) => labelOfEntry(one) === written);
+  // What has gone into a snapshot has no place by which it could be judged.
+  if (entry === undefined && (!isRead || /^\d+$/.test(String(text)))) return null;
+  return { at, sentAt: Number(sentAt), isRead, index: entry?.index ?? 0, term: entry?.term ?? 0 };
+}
+
+export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
+  const heard = heardIn(event, world);
+  if (heard === null && !movesRaft(event)) return before;
+  const memory = [...(before.memory ?? []), ...(heard?.isRead === false ? [heard] : [])];
+  const members = membersIn(world);
+  const isGone = memory.some(({ index, term }) =>
+    members.some(({ raft }) => raft.commit >= index && (termAt(raft.log, index) ?? term) !== term),
+  );
+  const isAtStake = memory.some(({ index, term }) =>
+    members.some(
+      ({ raft }) =>
+        raft.role === 'leader' &&
+        raft.term > term &&
+        index > raft.log.snapshot.index &&
+        termAt(raft.log, index) !== term,
+    ),
+  );
+  return { near: isGone ? 1 : isAtStake ? 0.95 : peril(world), memory };
+};
+
+export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) => {
+  const heard = heardIn(event, world);
+  if (heard === null) return before;
+  const known = before.memory ?? [];
+  const memory = [...known, heard];
+  // Somebody had heard of a newer value before this read was sent.
+  if (heard.isRead && known.some(({ at, index }) => at < heard.sentAt && index > heard.index))
+    return { near: 1, memory };
+  const isBehind = membersIn(world).some(({ raft }) => lastIndex(raft.log) < heard.index);
+  return { near: isBehind ? 0.5 : 0, memory };
+};
+
+/** Holds from each "ok" on, and is about another one with the next. */
+export const noWrite: Probe<number> = (before, event) =>
+  event.notes.some(
+    ({ reason, about, data }) =>
+      reason === 'answer' && about === STEADY.writer && data.outcome === 'ok',
+  )
+    ? { near: 1, about: `event/${event.id}` }
+    : before;
+
+interface Objects {
+  readonly all: <O extends KubeObject>(resource: string) => readonly O[];
+  /** Pods of which a container really runs, by their labels: `app=web`. */
+  readonly running: () => Readonly<Record<string, number>>;
+}
+
+/** A probe of Kubernetes' objects as they stand in etcd; it is asked when something has been applied there. */
+function ofObjects<M>(read: (objects: Objects, before: M | undefined) => Reading<M>): Probe<M> {
+  return (before, { at, notes }, world, watched) => {
+    if (!notes.some(({ reason }) => reason === 'commit')) return before;
+    // A cluster with Kubernetes has these parts of an outcome.
+    const outcome = outcomeOf(world, watched, at) as unknown as ObjectOutcome & {
+      readonly reallyRunning: { readonly labels: Readonly<Record<string, number>> };
+    };
+    const all = <O>(resource: string) => Object.values(outcome.objects[resource] ?? {}) as O[];
+    return read({ all, running: () => outcome.reallyRunning.labels }, before.memory);
+  };
+}
+
+function holdsOf(object: KubeObject | undefined, otherwise = 0): Reading<never> {
+  if (object === undefined) return { near: otherwise };
+  return { near: 1, about: `${object.kind.toLowerCase()}/${keyOf(object)}` };
+}
+
+export const pendingWithRoom = ofObjects(({ all }) => {
+  const pods = all<Pod>('pods').filter(
+    ({ status }) => !/Succeeded|Failed/.test(status?.phase ?? ''),
+  );
+  const hasRoom = (node: Node, pod: Pod) => {
+    const there = pods.filter(({ spec }) => spec.nodeName === node.metadata.name);
+    const room = allocatableOf(node);
+    const taken = (resource: string) =>
+      there.reduce((sum, one) => sum + (requestsOf(one).requests[resource] ?? 0), 0);
+    return (
+      there.length < (room.pods ?? 0) &&
+      requestsOf(pod).needs.every(
+        ({ resource, request }) => taken(resource) + request <= (room[resource] ?? 0),
+      )
+    );
+  };
+  const waiting = pods.filter(
+    ({ spec, metadata }) => !spec.nodeName && !metadata.deletionTimestamp,
+  );
+  const found = waiting.find((pod) => all<Node>('nodes').some((node) => hasRoom(node, pod)));
+  return holdsOf(found, waiting.length > 0 ? 0.5 : 0);
+});
+
+export const tooManyPods = ofObjects(({ all, running }) => {
+  const counts = running();
+  const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
+  return holdsOf(
+    owners.find(({ spec }) => {
+      const labels = Object.entries(spec.selector.matchLabels ?? {});
+      const own = labels.map((pair) => counts[pair.join('=')] ?? 0);
+      return own.length > 0 && Math.min(...own) > spec.replicas;
+    }),
+  );
+});
+
+/** Remembers the template with which each Deployment was complete last: scaling alone is no rollout. */
+export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, before = {}) => {
+  const memory = { ...before };
+  const rolling = all<Deployment>('deployments').filter((one) => {
+    const { spec, status, metadata } = one;
+    const template = JSON.stringify(spec.template);
+    // As `kubectl rollout status` judges it.
+    const isComplete =
+      status.observedGeneration === metadata.generation &&
+      [status.updatedReplicas, status.replicas, status.availableReplicas].every(
+        (count) => (count ?? 0) === spec.replicas,
+      );
+    if (isComplete) memory[keyOf(one)] = template;
+    return (memory[keyOf(one)] ?? template) !== template;
+  });
+  return { ...holdsOf(rolling[0]), memory };
+});
+
+export const terminating = ofObjects(({ all }) =>
+  holdsOf(all('namespaces').find(({ metadata }) => metadata.deletionTimestamp !== undefined)),
+);

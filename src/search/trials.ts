@@ -1,0 +1,202 @@
+import * as v from 'valibot';
+import type { ClusterSystem, ClusterWorld, Parts, Watched } from '../components/contract';
+import type { Action } from '../components/list';
+import { writtenDuration } from '../components/values';
+import { ModelError, step } from '../kernel/step';
+import type { Micros, SimEvent } from '../kernel/types';
+import { alsoDoing, compile } from '../scenario/compile';
+import { action } from '../scenario/schema';
+import type { Scenario } from '../scenario/types';
+import type { Goal, Written } from './goals';
+import { entryOf, type Mischief, turnOf } from './mischief';
+import type { Reading } from './probes';
+
+/** One run of a search: a plan is played, and judged after every event. */
+
+/**
+ * A deed by what it follows, not by the clock: "cut off the second who is elected". So it still means the same when
+ * another deed, the seed or the number of members has changed.
+ */
+export interface Planned {
+  readonly mischief: Mischief;
+  /** The `nth` turn of this kind, from 1; and microseconds after it. */
+  readonly what: string;
+  readonly nth: number;
+  readonly plus: Micros;
+  /** 0 = to the machine at which that happened, 1 = to the next one, … */
+  readonly further: number;
+}
+
+export interface Plan {
+  readonly seed: number;
+  /** Fields of the document that are set otherwise, by their paths. */
+  readonly settings: Written;
+  readonly deeds: readonly Planned[];
+}
+
+/** Everything that a run goes on from. */
+interface State {
+  readonly system: ClusterSystem;
+  readonly world: ClusterWorld;
+  readonly counts: Readonly<Record<string, number>>;
+  readonly done: readonly Done[];
+  readonly readings: readonly Reading<never>[];
+  /** Since when all parts hold, and of what; null = they do not. */
+  readonly held: { readonly since: Micros; readonly about: string } | null;
+  /** The nearest that it has been so far. */
+  readonly peak: Peak;
+}
+
+interface Done {
+  readonly planned: Planned;
+  readonly at: Micros;
+  readonly entry: Written;
+}
+
+export interface Peak {
+  /** 1 = found. */
+  readonly near: number;
+  /** When it came so near, behind how many events, and until when it stayed there. */
+  readonly at: Micros;
+  readonly step: number;
+  readonly until: Micros;
+  /** As a link selects it. */
+  readonly about: string;
+}
+
+export interface Turn {
+  readonly what: string;
+  readonly nth: number;
+  readonly actor: string;
+  readonly state: State;
+}
+
+export interface Trial {
+  readonly plan: Plan;
+  readonly peak: Peak;
+  /** What was done before the run ended, ascending by time. */
+  readonly done: readonly Done[];
+  readonly turns: readonly Turn[];
+  /** Positions of the goal's parts that have had something to read. */
+  readonly read: readonly number[];
+}
+
+/** Turns of the clock in a run, for deeds that follow nothing in particular. */
+const CLOCKS = 8;
+/** Turns of one kind that are told apart: behind them a run repeats itself. */
+const TURNS = 40;
+/** A run that its deeds have made so restless is left. */
+const EVENTS = 200_000;
+
+/** `parent` has the same scenario and seed: what the two have in common is not run again. */
+export function play(
+  plan: Plan,
+  scenario: Scenario,
+  { goal, parts }: { readonly goal: Goal; readonly parts: Parts },
+  parent: Trial | null,
+): Trial {
+  const watched: Watched = { cluster: scenario.cluster, parts, cuts: [] };
+  const turns = parent === null ? [] : sharedTurns(parent, plan);
+  const resumed = turns.at(-1);
+  let state = resumed ? acted(resumed, plan, watched) : startOf(scenario, goal, parts);
+  while (state.peak.near < 1 && state.world.step < EVENTS) {
+    // What has begun to hold is followed beyond the end of the document, for as long as it has to last.
+    const { held, system, world, counts } = state;
+    const isBegun = held !== null && held.since <= scenario.until;
+    const next = attempt(() =>
+      step(system, world, isBegun ? Number.POSITIVE_INFINITY : scenario.until),
+    );
+    if (next === null) break;
+    state = judged(state, next[0], next[1], goal, watched);
+    const clocks = counts.clock ?? 0;
+    const isDue = clocks < CLOCKS && next[1].at >= (clocks * scenario.until) / CLOCKS;
+    const turned =
+      turnOf(next[1], scenario.cluster) ?? (isDue ? { what: 'clock', actor: '' } : null);
+    if (turned === null || next[1].at > scenario.until) continue;
+    const nth = (counts[turned.what] ?? 0) + 1;
+    if (nth > TURNS) continue;
+    const turn = { ...turned, nth, state: { ...state, counts: { ...counts, [turned.what]: nth } } };
+    turns.push(turn);
+    state = acted(turn, plan, watched);
+  }
+  const { peak, readings, world } = state;
+  const done = state.done.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
+  const read = readings.flatMap(({ memory }, i) => (memory === undefined ? [] : i));
+  return { plan, peak, done, turns, read };
+}
+
+/** A process whose log has been broken may trip one of Raft's assertions: the run ends there, as on the page. */
+function attempt<T>(run: () => T): T | null {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof ModelError) return null;
+    throw error;
+  }
+}
+
+function startOf(scenario: Scenario, { parts: sought }: Goal, parts: Parts): State {
+  return {
+    ...compile({ scenario, seed: scenario.seed, actions: [] }, parts),
+    counts: {},
+    done: [],
+    readings: sought.map(() => ({ near: 0 })),
+    held: null,
+    peak: { near: 0, at: 0, step: 0, until: 0, about: '' },
+  };
+}
+
+const follows = (deed: Planned, { what, nth }: Turn) => deed.what === what && deed.nth === nth;
+
+/** Up to the first at which the two plans do something else, or the last of all. */
+function sharedTurns({ turns, plan: before }: Trial, plan: Plan): Turn[] {
+  const differing = [...before.deeds, ...plan.deeds].filter(
+    (deed) => !before.deeds.includes(deed) || !plan.deeds.includes(deed),
+  );
+  const first = turns.findIndex((turn) => differing.some((deed) => follows(deed, turn)));
+  return turns.slice(0, first < 0 ? undefined : first + 1);
+}
+
+/** The state at a turn, with the deeds that follow it on their way. */
+function acted(turn: Turn, { deeds }: Plan, watched: Watched): State {
+  let { state } = turn;
+  for (const planned of deeds) {
+    if (!follows(planned, turn)) continue;
+    const { actor } = turn;
+    const entry = entryOf(
+      planned.mischief,
+      { actor, further: planned.further },
+      state.world,
+      watched,
+    );
+    // Behind the instant, all of which is then past.
+    const at = state.world.at + 1 + planned.plus;
+    const parsed = v.safeParse(action, entry);
+    if (entry === null || !parsed.success) continue;
+    state = {
+      ...state,
+      system: alsoDoing(state.system, { at, action: parsed.output as Action }),
+      done: [...state.done, { planned, at, entry: { at: writtenDuration(at), ...entry } }],
+    };
+  }
+  return state;
+}
+
+function judged(state: State, world: ClusterWorld, event: SimEvent, goal: Goal, watched: Watched) {
+  const readings = goal.parts.map(({ probe }, i) =>
+    probe(state.readings[i] ?? { near: 0 }, event, world, watched),
+  );
+  const all = readings.reduce((sum, { near }) => sum + near, 0) / readings.length;
+  const about = readings.find((one) => one.about !== undefined)?.about ?? '';
+  const held =
+    all < 1 ? null : state.held?.about === about ? state.held : { since: event.at, about };
+  const lasted = held === null ? 0 : Math.min(1, (event.at - held.since) / goal.lasts);
+  const near = goal.lasts === 0 ? all : (all + lasted) / 2;
+  let { peak } = state;
+  if (near > peak.near) {
+    const { at, id } = event;
+    peak = { near, at, step: id + 1, until: at, about: about || `event/${id}` };
+  } else if (near === peak.near && peak.until >= state.world.at)
+    peak = { ...peak, until: event.at };
+  return { ...state, world, readings, held, peak };
+}
