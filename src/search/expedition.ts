@@ -262,6 +262,8 @@ export async function explore(
 
 /** Runs that are kept to be varied. */
 const KEPT = 12;
+/** Variations that lead no nearer, after which it begins anew. */
+const PATIENCE = 120;
 /** Microseconds between a turn and the deed that follows it, and between a deed and what takes it back. */
 const SOON = [0, 0, 0, 0, 2_000, 20_000, 200_000];
 const LATER = [10_000, 100_000, 1_000_000, 3_000_000];
@@ -272,7 +274,11 @@ class Expedition {
   private readonly scenarios = new Map<string, Scenario | null>();
   /** Positions of the goal's parts that have had something to read. */
   private readonly read = new Set<number>();
+  private runs = 0;
   private shrinking = 0;
+  private nearest = 0;
+  /** What is still to be drawn before any mischief comes a second time. */
+  private deck: readonly Mischief[] = [];
 
   constructor(
     private readonly search: Search,
@@ -285,37 +291,16 @@ class Expedition {
 
   report(): Report {
     const { search, number } = this;
-    const own = { seed: search.scenario.seed, settings: offOf(search.off), deeds: [] };
-    // The very first run is the document as it is.
-    const first = (number > 0 && this.play(this.anew(own), null)) || this.play(own, null);
-    if (first === null) throw new Error('the document of a search can be played');
-    let kept = [first];
-    let [best, runs] = [first, 1];
-    const tried = new Set([nameOf(first.plan)]);
-    this.onRun({ isShrinking: false, near: best.peak.near });
-    for (; best.peak.near < 1 && runs < (search.expeditions[number] ?? 0); runs += 1) {
-      // The nearer a run has come, the more often it is varied.
-      const parent = kept[Math.min(this.upTo(kept.length), this.upTo(kept.length))] ?? best;
-      let plan = this.varied(parent);
-      for (let again = 0; again < 20 && tried.has(nameOf(plan)); again += 1)
-        plan = this.varied(parent);
-      if (tried.has(nameOf(plan))) break;
-      tried.add(nameOf(plan));
-      const trial = this.play(plan, parent);
-      // A deed that has led no nearer is not kept, or plans would fill up with them.
-      if (
-        trial !== null &&
-        (byPromise(trial, parent) < 0 || trial.done.length <= parent.done.length)
-      )
-        kept = [trial, ...kept].sort(byPromise).slice(0, KEPT);
-      best = kept[0] ?? best;
-      this.onRun({ isShrinking: false, near: best.peak.near });
+    let best = this.climb();
+    while (best.peak.near < 1 && this.runs < this.budget) {
+      const next = this.climb();
+      if (byPromise(next, best) < 0) best = next;
     }
     const shown = this.shown(best.peak.near < 1 ? best : this.shrunk(best));
     const blind = search.goal.parts.flatMap(({ path }, i) =>
       path && !this.read.has(i) ? path : [],
     );
-    const { shrinking } = this;
+    const { runs, shrinking } = this;
     return {
       expedition: number,
       runs,
@@ -324,6 +309,49 @@ class Expedition {
       best: shown,
       blind,
     };
+  }
+
+  private get budget(): number {
+    return this.search.expeditions[this.number] ?? 0;
+  }
+
+  /** Varies a run without deeds for as long as that leads nearer. Returns the nearest. */
+  private climb(): Trial {
+    const { search } = this;
+    const own = { seed: search.scenario.seed, settings: offOf(search.off), deeds: [] };
+    // The very first run is the document as it is.
+    const isFirst = this.number === 0 && this.runs === 0;
+    const first = (!isFirst && this.play(this.anew(own), null)) || this.play(own, null);
+    if (first === null) throw new Error('the document of a search can be played');
+    this.count(first);
+    let [best, kept, due] = [first, [first], this.nextSteps(first)];
+    const tried = new Set([nameOf(first.plan)]);
+    for (
+      let idle = 0;
+      best.peak.near < 1 && idle < PATIENCE && this.runs < this.budget;
+      idle += 1
+    ) {
+      // The nearest is varied most; the others keep it from being a dead end.
+      const next = due.shift();
+      const parent = (next === undefined && this.upTo(3) === 0 ? this.among(kept) : null) ?? best;
+      const plan = next ?? this.varied(parent);
+      const trial = tried.has(nameOf(plan)) ? null : this.play(plan, parent);
+      tried.add(nameOf(plan));
+      if (trial === null) continue;
+      this.count(trial);
+      if (trial.peak.near > best.peak.near) [idle, due] = [0, this.nextSteps(trial)];
+      // A deed that has led no nearer is not kept, or plans would fill up with them.
+      if (byPromise(trial, parent) < 0 || trial.done.length <= parent.done.length)
+        kept = [trial, ...kept].sort(byPromise).slice(0, KEPT);
+      best = kept[0] ?? best;
+    }
+    return best;
+  }
+
+  private count({ peak }: Trial): void {
+    this.runs += 1;
+    this.nearest = Math.max(this.nearest, peak.near);
+    this.onRun({ isShrinking: false, near: this.nearest });
   }
 
   private upTo(count: number): number {
@@ -372,29 +400,67 @@ class Expedition {
     return withSetting(plan, path, this.among(values.filter((one) => one !== plan.settings[path])));
   }
 
+  /**
+   * What is tried first of a run that has come nearer: each deed at once at that turn, and each setting. Runs of
+   * Kubernetes take too long for that.
+   */
+  private nextSteps(trial: Trial): Plan[] {
+    const { scenario, settings, deeds: most } = this.search;
+    if (scenario.cluster.kube !== null) return [];
+    const plan = asDone(trial);
+    const at = trial.turns.find(({ state }) => state.world.step >= trial.peak.step);
+    const turn = trial.peak.near > 0 ? at : trial.turns.find(({ what }) => what === 'leader');
+    const struck = [0, 1, 2].flatMap((further) =>
+      turn === undefined || plan.deeds.length >= most
+        ? []
+        : this.useful(plan)
+            .map((mischief) => ({ mischief, what: turn.what, nth: turn.nth, plus: 0, further }))
+            .map((deed) => ({ ...plan, deeds: [...plan.deeds, deed] }))
+            .map((one) => ({ one, place: 1_000 * further + this.upTo(2_000) })),
+    );
+    const unset = Object.keys(settings).filter((path) => !(path in plan.settings));
+    return [
+      ...struck.sort((a, b) => a.place - b.place).map(({ one }) => one),
+      ...unset.map((path) => this.withOther(plan, path)),
+    ];
+  }
+
+  /** Nothing is taken back that has not been done. */
+  private useful({ deeds }: Plan): Mischief[] {
+    const takesBack = (name: string) => (one: Mischief) => one.undone === name;
+    const done = deeds.map(({ mischief }) => mischief);
+    return this.mischief.filter(
+      ({ name }) => done.some(takesBack(name)) || !MISCHIEF.some(takesBack(name)),
+    );
+  }
+
   private varied(parent: Trial): Plan {
     const plan = asDone(parent);
     const { deeds } = plan;
     const roll = this.upTo(100);
     const path = this.among(Object.keys(this.search.settings));
     if (roll < 5) return this.reseeded(plan);
-    if (roll < 15 && path !== undefined) return this.withOther(plan, path);
-    const dropped = roll < 30 || deeds.length >= this.search.deeds ? this.among(deeds) : undefined;
+    if (roll < 20 && path !== undefined) return this.withOther(plan, path);
+    const dropped = roll < 35 || deeds.length >= this.search.deeds ? this.among(deeds) : undefined;
     const rest = deeds.filter((deed) => deed !== dropped);
-    const more = roll >= 25 ? this.struck(parent) : [];
+    const more = roll >= 28 ? this.struck(parent) : [];
     return { ...plan, deeds: [...rest, ...more].slice(0, this.search.deeds) };
   }
 
   /** A deed, and sometimes the one that takes it back. */
-  private struck({ turns, peak }: Trial): Planned[] {
+  private struck({ turns, peak, plan }: Trial): Planned[] {
     // Mostly where the run has just come nearer. Otherwise each kind of turn is as likely, however often it comes.
     const next = turns.findIndex(({ state }) => state.world.step >= peak.step);
-    const near = peak.near > 0 && next >= 0 ? turns.slice(next, next + 1 + this.upTo(3)) : [];
+    // What holds controllers up has to be there before they act.
+    const first = Math.max(0, next - (this.search.scenario.cluster.kube === null ? 0 : 3));
+    const near = peak.near > 0 && next >= 0 ? turns.slice(first, next + 1 + this.upTo(3)) : [];
     const what = this.among([...new Set(turns.map((turn) => turn.what))]);
     const turn = this.among(
-      near.length > 0 && this.upTo(2) === 0 ? near : turns.filter((one) => one.what === what),
+      near.length > 0 && this.upTo(4) > 0 ? near : turns.filter((one) => one.what === what),
     );
-    const mischief = this.among(this.mischief);
+    const deck = this.deck.length > 0 ? this.deck : this.useful(plan);
+    const mischief = this.among(deck);
+    this.deck = deck.filter((one) => one !== mischief);
     if (turn === undefined || mischief === undefined) return [];
     const { until } = this.search.scenario;
     const plus =
@@ -402,7 +468,7 @@ class Expedition {
     const further = this.upTo(2) === 0 ? 0 : this.upTo(5);
     const deed = { mischief, what: turn.what, nth: turn.nth, plus, further };
     const undoing = MISCHIEF.find(({ name }) => name === mischief.undone);
-    if (undoing === undefined || this.upTo(2) === 0) return [deed];
+    if (undoing === undefined || this.upTo(3) > 0) return [deed];
     return [deed, { ...deed, mischief: undoing, plus: plus + (this.among(LATER) ?? 0) }];
   }
 
@@ -517,6 +583,14 @@ function* simplerThan(trial: Trial, search: Search): Generator<{ plan: Plan; isE
   }
   if (plan.seed !== search.scenario.seed) yield { plan: { ...plan, seed: search.scenario.seed } };
   for (const deed of deeds) yield* shifted({ ...plan, deeds: without(deed) });
+  // One deed may do the work of two.
+  for (const gone of deeds.length > 2 ? deeds : [])
+    for (const deed of without(gone))
+      for (const mischief of mischiefIn(search.scenario.cluster, search.kinds))
+        for (const further of new Set([deed.further, 0]))
+          yield {
+            plan: { ...plan, deeds: [...without(gone, deed), { ...deed, mischief, further }] },
+          };
   for (const deed of deeds) {
     const sooner = [
       { nth: 1 },

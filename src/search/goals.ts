@@ -43,7 +43,7 @@ const ETCD: Ground = {
     'cluster.network.latency': [{ min: '1ms', max: '30ms' }],
   },
   kinds: ['crashes', 'cuts', 'timing'],
-  expedition: 250,
+  expedition: 500,
   budget: 2_000,
 };
 
@@ -69,6 +69,11 @@ const KUBERNETES: Ground = {
   expedition: 20,
   budget: 120,
 };
+
+function scaledTo(replicas: number): Written {
+  const timeline = [{ at: '30s', do: 'scale', object: 'deployment/web', replicas }];
+  return { ...KUBERNETES.document, timeline };
+}
 
 export function groundOf({ kube }: Pick<ClusterSpec, 'kube'>): Ground {
   return kube === null ? ETCD : KUBERNETES;
@@ -176,6 +181,7 @@ export const READY: readonly Ready[] = [
     ground: KUBERNETES,
     probe: loosely(probes.pendingWithRoom),
     lasts: '60s',
+    document: scaledTo(6),
   },
   {
     name: 'too-many-pods',
@@ -187,6 +193,7 @@ export const READY: readonly Ready[] = [
     ground: KUBERNETES,
     probe: loosely(probes.tooManyPods),
     lasts: '60s',
+    document: scaledTo(1),
   },
   {
     name: 'stuck-rollout',

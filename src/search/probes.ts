@@ -5,7 +5,9 @@ import { labelOfEntry } from '../components/etcd/observe';
 import { majority } from '../components/etcd/raft/commit';
 import type { RaftWitness } from '../components/etcd/raft/invariants';
 import { isUpToDate, lastIndex, lastTerm, termAt } from '../components/etcd/raft/log';
+import type { RaftLog } from '../components/etcd/raft/types';
 import type { MemberState } from '../components/etcd/types';
+import { isCutBetween } from '../components/network/sim/state';
 import { allocatableOf, requestsOf } from '../components/scheduler/sim/podRequests';
 import type { Micros, SimEvent } from '../kernel/types';
 import { keyOf } from '../kube/api';
@@ -40,29 +42,64 @@ function movesRaft({ kind, notes }: SimEvent): boolean {
   return kind === 'action' || notes.some(({ reason }) => OF_RAFT.has(reason));
 }
 
-/** How near Raft is to breaking a promise, whichever of its rules is missing: the steps that its proof rules out. */
-function peril(world: ClusterWorld): number {
-  const { violations, committed } = world.witness as RaftWitness;
-  if (violations.length > 0) return 0.9;
-  const members = membersIn(world).filter(({ raft }) => raft.config.voters.includes(raft.id));
-  const newest = committed.last ?? null;
-  const lacks = ({ disk: { log } }: MemberState) =>
-    committed.length > log.snapshot.index && termAt(log, committed.length) !== newest?.term;
-  const couldWin = ({ disk: { log }, raft }: MemberState) =>
-    members.filter(({ disk }) => isUpToDate(disk.log, lastIndex(log), lastTerm(log))).length >=
-    majority(raft.config.voters.length);
-  // Whoever lacks what is committed would get a majority's votes, by what their disks hold.
-  if (newest !== null && members.some((one) => lacks(one) && couldWin(one))) return 0.8;
+/** A place in the log, and the term of the entry that is promised to stay there. */
+interface Promised {
+  readonly index: number;
+  readonly term: number;
+}
+
+/**
+ * How near somebody who lacks a promised entry is to being elected; 0 = no majority's disks would vote for such a one,
+ * which is what Raft's rules see to. It is nearer when what they have in memory would, too, and when no leader can
+ * bring them the entry any more.
+ */
+function exposure(
+  world: ClusterWorld,
+  members: readonly MemberState[],
+  promised: Promised,
+): number {
+  const lacks = (log: RaftLog) =>
+    promised.index > log.snapshot.index && termAt(log, promised.index) !== promised.term;
   let near = 0;
-  for (const { raft: one } of members)
-    for (const { raft: other } of members) {
+  for (const { disk, raft } of members) {
+    if (!lacks(disk.log)) continue;
+    const wouldVote = (log: RaftLog) => isUpToDate(log, lastIndex(disk.log), lastTerm(disk.log));
+    const voters = members.filter((one) => wouldVote(one.disk.log));
+    const needed = majority(raft.config.voters.length);
+    if (voters.length < needed) continue;
+    const certain = voters.filter((one) => one.status === 'stopped' || wouldVote(one.raft.log));
+    const leaders = members.filter((one) => one.status === 'running' && one.raft.role === 'leader');
+    const deserted = certain.filter((one) =>
+      leaders.every(({ raft: { id } }) => isCutBetween(world.network, id, one.raft.id)),
+    );
+    const awake = deserted.filter(({ status }) => status === 'running');
+    const steps = [certain, deserted, awake].map(({ length }) => Math.min(1, length / needed));
+    near = Math.max(near, 0.7 + steps.reduce((sum, step) => sum + step) / 16);
+  }
+  return near;
+}
+
+/** How near Raft is to breaking a promise, whichever of its rules is missing: the steps that its proof rules out. */
+function peril(world: ClusterWorld, promised: Promised | undefined): number {
+  const members = membersIn(world).filter(({ raft }) => raft.config.voters.includes(raft.id));
+  let near = promised === undefined ? 0 : exposure(world, members, promised);
+  for (const { raft: one, status } of members)
+    for (const { raft: other, status: otherStatus } of members) {
       if (one === other) continue;
       const last = lastIndex(other.log);
       const own = termAt(one.log, last);
       const leads = one.role === 'leader' && one.term > other.term;
-      // Two logs differ at one place; worse, if the older entry is a newer leader's.
-      if (own !== null && own < lastTerm(other.log)) near = Math.max(near, leads ? 0.6 : 0.4);
-      else if (leads && own === null) near = Math.max(near, 0.2);
+      // Two logs differ at one place. Worse if the newer entry cannot spread, worst if the older one is a newer leader's.
+      if (own !== null && own < lastTerm(other.log)) {
+        const heirs = members.filter(
+          ({ raft }) =>
+            termAt(raft.log, last) === lastTerm(other.log) ||
+            (otherStatus === 'running' && !isCutBetween(world.network, other.id, raft.id)),
+        );
+        const isContained = heirs.length < majority(members.length);
+        const steps = [isContained, isContained && status === 'running', leads, leads];
+        near = Math.max(near, 0.4 + steps.filter(Boolean).length / 16);
+      } else if (leads && own === null) near = Math.max(near, 0.2);
       else if (one.role === 'candidate' && other.role !== 'follower' && one.term === other.term)
         near = Math.max(near, 0.1);
     }
@@ -70,8 +107,11 @@ function peril(world: ClusterWorld): number {
 }
 
 export const brokenPromise: Probe = (before, event, world) => {
-  if ((world.witness as RaftWitness).violations.length > 0) return { near: 1 };
-  return movesRaft(event) ? { near: peril(world) } : before;
+  const { violations, committed } = world.witness as RaftWitness;
+  if (violations.length > 0) return { near: 1 };
+  if (!movesRaft(event)) return before;
+  const newest = committed.last ?? undefined;
+  return { near: peril(world, newest && { index: committed.length, term: newest.term }) };
 };
 
 export const twoLeaders: Probe = (before, event, world) => {
@@ -85,12 +125,10 @@ export const twoLeaders: Probe = (before, event, world) => {
 };
 
 /** An "ok" that one of the steady clients has heard, and the entry that it stands for; index 0 = the key is not there. */
-interface Heard {
+interface Heard extends Promised {
   readonly at: Micros;
   readonly sentAt: Micros;
   readonly isRead: boolean;
-  readonly index: number;
-  readonly term: number;
 }
 
 function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
@@ -123,7 +161,7 @@ export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
         termAt(raft.log, index) !== term,
     ),
   );
-  return { near: isGone ? 1 : isAtStake ? 0.95 : peril(world), memory };
+  return { near: isGone ? 1 : isAtStake ? 0.95 : peril(world, memory.at(-1)), memory };
 };
 
 export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) => {

@@ -100,19 +100,18 @@ export function play(
   const resumed = turns.at(-1);
   let state = resumed ? acted(resumed, plan, watched) : startOf(scenario, goal, parts);
   while (state.peak.near < 1 && state.world.step < EVENTS) {
-    // What has begun to hold is followed beyond the end of the document, for as long as it has to last.
-    const { held, system, world, counts } = state;
-    const isBegun = held !== null && held.since <= scenario.until;
-    const next = attempt(() =>
-      step(system, world, isBegun ? Number.POSITIVE_INFINITY : scenario.until),
-    );
+    const { held, system, world, counts, peak } = state;
+    // A run that has just come nearer gets time to come nearer still; what holds is followed for as long as it has to.
+    const end = Math.max(scenario.until, Math.min(peak.at, scenario.until) + scenario.until / 2);
+    const isBegun = held !== null && held.since <= end;
+    const next = attempt(() => step(system, world, isBegun ? Number.POSITIVE_INFINITY : end));
     if (next === null) break;
     state = judged(state, next[0], next[1], goal, watched);
     const clocks = counts.clock ?? 0;
     const isDue = clocks < CLOCKS && next[1].at >= (clocks * scenario.until) / CLOCKS;
     const turned =
       turnOf(next[1], scenario.cluster) ?? (isDue ? { what: 'clock', actor: '' } : null);
-    if (turned === null || next[1].at > scenario.until) continue;
+    if (turned === null || next[1].at > end) continue;
     const nth = (counts[turned.what] ?? 0) + 1;
     if (nth > TURNS) continue;
     const turn = { ...turned, nth, state: { ...state, counts: { ...counts, [turned.what]: nth } } };
@@ -190,7 +189,9 @@ function judged(state: State, world: ClusterWorld, event: SimEvent, goal: Goal, 
   const about = readings.find((one) => one.about !== undefined)?.about ?? '';
   const held =
     all < 1 ? null : state.held?.about === about ? state.held : { since: event.at, about };
-  const lasted = held === null ? 0 : Math.min(1, (event.at - held.since) / goal.lasts);
+  // In quarters: what holds for an instant longer in passing is no nearer.
+  const quarters = held === null ? 0 : Math.floor((4 * (event.at - held.since)) / goal.lasts);
+  const lasted = Math.min(1, quarters / 4);
   const near = goal.lasts === 0 ? all : (all + lasted) / 2;
   let { peak } = state;
   if (near > peak.near) {
