@@ -140,7 +140,7 @@ export function searchOf(ask: Ask): Search {
       throw new AskError(`the scenario has no moment "${moment}"`, suggestion(moment, named));
   }
   const ground = groundOf(cluster);
-  const { budget = ground.budget, deeds = 8, seed = 1, keepsSeed = false, off = [] } = ask;
+  const { budget = ground.budget, deeds = 5, seed = 1, keepsSeed = false, off = [] } = ask;
   for (const [name, value, least] of [
     ['budget', budget, 1],
     ['deeds', deeds, 0],
@@ -401,11 +401,11 @@ class Expedition {
   }
 
   /**
-   * What is tried first of a run that has come nearer: each deed at once at that turn, and each setting. Runs of
-   * Kubernetes take too long for that.
+   * What is tried first of a run that has come nearer: each deed at once at that turn, and the same deeds under other
+   * settings. Runs of Kubernetes take too long for that.
    */
   private nextSteps(trial: Trial): Plan[] {
-    const { scenario, settings, deeds: most } = this.search;
+    const { scenario, deeds: most } = this.search;
     if (scenario.cluster.kube !== null) return [];
     const plan = asDone(trial);
     const at = trial.turns.find(({ state }) => state.world.step >= trial.peak.step);
@@ -418,11 +418,11 @@ class Expedition {
             .map((deed) => ({ ...plan, deeds: [...plan.deeds, deed] }))
             .map((one) => ({ one, place: 1_000 * further + this.upTo(2_000) })),
     );
-    const unset = Object.keys(settings).filter((path) => !(path in plan.settings));
-    return [
-      ...struck.sort((a, b) => a.place - b.place).map(({ one }) => one),
-      ...unset.map((path) => this.withOther(plan, path)),
-    ];
+    const elsewhere = Array.from({ length: plan.deeds.length > 0 ? 12 : 0 }, () => ({
+      one: this.anew(plan),
+      place: this.upTo(2_000),
+    }));
+    return [...struck, ...elsewhere].sort((a, b) => a.place - b.place).map(({ one }) => one);
   }
 
   /** Nothing is taken back that has not been done. */
@@ -439,7 +439,8 @@ class Expedition {
     const { deeds } = plan;
     const roll = this.upTo(100);
     const path = this.among(Object.keys(this.search.settings));
-    if (roll < 5) return this.reseeded(plan);
+    if (roll < 4) return this.reseeded(plan);
+    if (roll < 12 && this.search.scenario.cluster.kube === null) return this.anew(plan);
     if (roll < 20 && path !== undefined) return this.withOther(plan, path);
     const dropped = roll < 35 || deeds.length >= this.search.deeds ? this.among(deeds) : undefined;
     const rest = deeds.filter((deed) => deed !== dropped);

@@ -40,13 +40,15 @@ export function entriesBetween(
   if (maxSize === Number.POSITIVE_INFINITY) return all;
   let size = 0;
   const fitting = all.findIndex((entry, position) => {
-    size += entry.size;
+    size += Math.max(entry.size, EMPTY_ENTRY);
     return position > 0 && size > maxSize;
   });
   return fitting < 0 ? all : all.slice(0, fitting);
 }
 
 const NONE: readonly Entry[] = [];
+/** Bytes of an entry without data: `limitSize` (etcd-io/raft, util.go) counts its type, term and index, too. */
+const EMPTY_ENTRY = 6;
 
 /** Whether a log that ends with (index, term) is at least as new as this one: the term decides, then the length. */
 export function isUpToDate(log: RaftLog, index: Index, term: Term): boolean {
