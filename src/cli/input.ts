@@ -14,6 +14,13 @@ import { processIo } from './io';
 const SHIPPED = new URL('../../public/scenarios/', import.meta.url);
 const EXAMPLES = new URL('../examples/', SHIPPED);
 
+/** What a link says of the world after so many events, and the engine that said it. */
+export interface Proof {
+  readonly step: number;
+  readonly fingerprint: string;
+  readonly engine: string | null;
+}
+
 type Loaded =
   | {
       readonly input: RunInput;
@@ -23,6 +30,8 @@ type Loaded =
       readonly document: object;
       /** The text of its file; null = it came without one. */
       readonly text: string | null;
+      /** Of a link that carries one, unless another run is asked for. */
+      readonly proof?: Proof;
       /** Says where in its source something stands. */
       readonly say: (finding: Finding) => string;
     }
@@ -85,7 +94,11 @@ async function fromLink(source: string, overrides: Overrides): Promise<Loaded> {
   if ('errors' in scenario) return scenario;
   const { branches, findings } = unpackBranches(link.view.actions, scenario.scenario);
   if (findings.length > 0) return { errors: findings.map(sayFinding) };
+  const { k: step, fingerprint, engine = null } = link.view;
+  const isProven = step !== undefined && fingerprint !== undefined;
+  const isSameRun = overrides.seed === null && overrides.until === null;
   return {
+    ...(isProven && isSameRun && { proof: { step, fingerprint, engine } }),
     input: inputOf(
       scenario.scenario,
       { ...overrides, seed: overrides.seed ?? link.view.seed ?? null },

@@ -8,6 +8,8 @@ export interface Io {
   readonly input: () => string;
   /** The same, for what may be no UTF-8. */
   readonly bytes?: () => Uint8Array;
+  /** Somebody watches `err` as it is written. */
+  readonly isTerminal?: boolean;
 }
 
 /** Takes the words after its name, returns the exit code. */
@@ -18,4 +20,5 @@ export const processIo: Io = {
   err: (text) => process.stderr.write(text),
   input: () => readFileSync(0, 'utf8'),
   bytes: () => readFileSync(0),
+  isTerminal: process.stderr.isTTY,
 };

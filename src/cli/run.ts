@@ -4,10 +4,17 @@ import { type Command, processIo } from './io';
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   start: async () => (await import('./start')).start,
   sim: async () => (await import('./sim')).sim,
+  find: async () => (await import('./find')).find,
   serve: async () => (await import('./serve')).serve,
   fuzz: async () => (await import('./fuzz')).fuzz,
   bench: async () => (await import('./bench')).bench,
 };
+
+// Whoever reads through `head` leaves early, and that is no error.
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EPIPE') throw error;
+  process.exit();
+});
 
 const [name = '', ...args] = process.argv.slice(2);
 const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;

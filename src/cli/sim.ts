@@ -51,14 +51,14 @@ export async function sim(args: readonly string[], io: Io): Promise<number> {
     io.err(`${loaded.errors.join('\n')}\n`);
     return 2;
   }
-  const { input, route, say } = loaded;
+  const { input, route, say, proof = null } = loaded;
   for (const doubt of doubtsOf(input.scenario)) io.err(`${say(doubt)}\n`);
   for (const gap of unmodelledIn(input.scenario)) io.err(`${say({ ...gap, atKey: false })}\n`);
   if (options.link) {
     io.out(`${await linkOf(input, route)}\n`);
     return 0;
   }
-  return simulate(input, say, options, io);
+  return simulate(input, say, { ...options, proof }, io);
 }
 
 /** The address at which `npm start` shows this very run; whoever hosts Orrery elsewhere puts theirs before the `#`. */

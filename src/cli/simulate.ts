@@ -6,9 +6,11 @@ import { partsOf } from '../components/list';
 import { canonicalJson } from '../kernel/json';
 import { lineHasher } from '../kernel/sha256';
 import type { Pod } from '../kube/types';
+import { ENGINE } from '../link/link';
 import { BOUNDS, boundsUpTo } from '../player/bounds';
 import { gapsOf } from '../player/gaps';
 import type { History } from '../player/history';
+import { fingerprintOf } from '../player/inquiry';
 import { allAnswers, resolveMoment, resolveStep } from '../player/lesson';
 import { lessonDoubts } from '../player/lessonDoubts';
 import type { BranchOf } from '../player/runs';
@@ -18,6 +20,7 @@ import type { Finding } from '../scenario/findings';
 import type { Judged, Outcome } from '../scenario/outcome';
 import { judge, outcomeOf } from '../scenario/outcome';
 import type { Question, RunInput } from '../scenario/types';
+import type { Proof } from './input';
 import type { Io } from './io';
 import { protocolsOf } from './protocols';
 
@@ -29,6 +32,8 @@ interface Options {
   readonly histories: string | null;
   /** Events after which a run is too large; null = as many as on the page. */
   readonly events: number | null;
+  /** What the link says of its moment; null = nothing. */
+  readonly proof: Proof | null;
 }
 
 /** A finding with its place in the document. */
@@ -85,19 +90,41 @@ export async function simulate(
   const traceHash =
     options.hash || options.json || options.trace !== null ? traceOf(history, options.trace) : null;
   const protocols = protocolsOf(history, options.histories);
-  const failed = history.failure !== null || expectations.some(({ ok }) => !ok) || gaps.length > 0;
+  const proof = options.proof && replayed(options.proof, history);
+  const failed =
+    history.failure !== null ||
+    expectations.some(({ ok }) => !ok) ||
+    gaps.length > 0 ||
+    proof?.ok === false;
   if (options.json) {
     const { message = null } = history.failure ?? {};
     io.out(
-      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: message, down: downIn(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, traceHash })}\n`,
+      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: message, down: downIn(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, ...(proof && { proof }), traceHash })}\n`,
     );
   } else {
     io.out(summary(history, outcome, expectations, options.hash ? traceHash : null));
     for (const { step, answer } of questions)
       io.out(`  ? step ${step + 1}: ${sayAnswer(answer, scenario.lesson[step]?.ask)}\n`);
     for (const gap of gaps) io.out(`  ✕ ${gap}\n`);
+    if (proof !== null) io.out(`  ${sayProof(proof)}\n`);
   }
   return failed ? 1 : 0;
+}
+
+/** `found` = the fingerprint here; null = this run ends before. */
+function replayed(proof: Proof, history: History) {
+  const found = proof.step > history.length ? null : fingerprintOf(history.worldAt(proof.step));
+  return { ...proof, found, ok: found === proof.fingerprint };
+}
+
+function sayProof({ ok, step, fingerprint, found, engine }: ReturnType<typeof replayed>): string {
+  if (ok) return `✓ fingerprint ${found} after ${step} events, as the link says`;
+  const here = found === null ? 'the run ends before' : `here it is ${found}`;
+  const why =
+    engine === null || engine === ENGINE
+      ? ''
+      : `; it was made by engine ${engine}, this is ${ENGINE}`;
+  return `✕ the link says fingerprint ${fingerprint} after ${step} events, but ${here}${why}`;
 }
 
 /** What the run answers, as the class reads it: options by their text. */

@@ -1,0 +1,22 @@
+import { parentPort, workerData } from 'node:worker_threads';
+import { explore, type OnRun, type Report, searchOf } from '../../search/expedition';
+import { AskError } from '../../search/goals';
+
+/** A thread of `npm run find`: it is born with the question, and makes each expedition whose number it is sent. */
+export type Said =
+  | { readonly progress: Parameters<OnRun>[0] }
+  | { readonly report: Report }
+  | Pick<AskError, 'problem' | 'remedy'>;
+
+const search = searchOf(workerData);
+const say = (said: Said) => parentPort?.postMessage(said);
+
+parentPort?.on('message', async (number: number) => {
+  try {
+    say({ report: await explore(search, number, (progress) => say({ progress })) });
+  } catch (error) {
+    // An error loses its class on the way to another thread.
+    if (!(error instanceof AskError)) throw error;
+    say({ problem: error.problem, remedy: error.remedy });
+  }
+});
