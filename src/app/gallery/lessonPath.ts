@@ -20,7 +20,7 @@ export const PATH: readonly Chapter[] = [
       en: 'You say what you want, and it is kept true.',
       ko: '원하는 것을 말하면 쿠버네티스가 계속 그렇게 만들어요.',
     },
-    lessons: ['replicas-heal', 'apply-journey', 'rollout', 'zero-of-three'],
+    lessons: ['replicas-heal', 'apply-journey', 'rollout', 'zero-of-three', '○break-rollout'],
   },
   {
     name: { en: 'Where may a pod run?', ko: '파드는 어디서 돌 수 있을까' },
@@ -94,6 +94,7 @@ export const PATH: readonly Chapter[] = [
       '○replace-member',
       '○figure-8',
       '○own-term',
+      '○break-raft',
       'disturbing-rejoin',
     ],
   },

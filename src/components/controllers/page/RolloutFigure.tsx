@@ -11,7 +11,13 @@ import { texts as allTexts } from './workloadTexts';
 export default function RolloutFigure(props: FigureProps) {
   const { instant, size, room, variant, show, lang, selection, onSelect } = props;
   const texts = allTexts[lang];
-  const world = useMemo(() => readWorkload(instant.objects), [instant.objects]);
+  const world = useMemo(
+    () => ({
+      ...readWorkload(instant.objects),
+      nodes: [...instant.objects.values()].filter((one) => one.kind === 'node'),
+    }),
+    [instant.objects],
+  );
   const marks = useMemo(
     () => layoutRollout({ ...world, size, room, show, selection, texts }),
     [world, size, room, show, selection, texts],

@@ -56,6 +56,10 @@ export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
     look: 'deployment',
     nameAt: ({ x, y, height }) => ({ x: x + 24, y: y + height / 2 - 2 }),
   });
+  boxes(layer(root, 'nodes'), marks.nodes, {
+    look: 'node',
+    nameAt: ({ x, y, height }) => ({ x: x + 20, y: y + height / 2 - 5 }),
+  });
   const sets = layer(root, 'sets')
     .selectAll<SVGGElement, RolloutMarks['sets'][number]>('g')
     .data(marks.sets, ({ id }) => id)

@@ -12,7 +12,8 @@ export const replicas = figure({
 /** An update of a Deployment: old and new pods between what it may have at most and at least. */
 export const rollout = figure({
   name: 'rollout',
-  layers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
+  layers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline', 'nodes'],
+  usual: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
   asks: 'beside',
   load: () => import('./RolloutFigure'),
 });

@@ -1,5 +1,6 @@
 import { limitsOf } from '../../../kube/fenceposts';
-import type { PodView, WorkloadView } from '../../apiserver/objects';
+import { milliValueOf } from '../../../kube/quantity';
+import type { NodeView, PodView, WorkloadView } from '../../apiserver/objects';
 import type { FigureProps } from '../../panel';
 import {
   type Area,
@@ -22,11 +23,19 @@ export interface RolloutMarks {
   readonly lines: readonly LineMark[];
   readonly sets: readonly SetMark[];
   readonly deployment: (Area & Named & { readonly name: string; readonly detail: string }) | null;
+  readonly nodes: readonly NodeMark[];
   readonly wires: readonly string[];
   /** What is ready, less what must stay: so many old pods may go. */
   readonly sum: readonly SumLine[];
   /** What the Deployment says of the update, verbatim. */
   readonly deadline: WordMark | null;
+}
+interface NodeMark extends Area, Named {
+  readonly name: string;
+  /** Whether one more pod could come. */
+  readonly detail: string;
+  /** It is cordoned. */
+  readonly isGone: boolean;
 }
 interface SumLine {
   readonly from: number;
@@ -60,6 +69,7 @@ export interface RolloutInput extends Pick<FigureProps, 'size' | 'room' | 'show'
   readonly deployment: WorkloadView | null;
   readonly sets: readonly WorkloadView[];
   readonly pods: readonly PodView[];
+  readonly nodes: readonly NodeView[];
   readonly texts: WorkloadTexts;
 }
 
@@ -115,6 +125,14 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
   const ready = pile.filter(({ isReady }) => isReady).length;
   const place = { x, side, versions, newest, isSmall, named, middle: topOf(most / 2) };
   const own = setsOf(input, place);
+  const nodes = nodesOf(input, { x, ground, row: side + gap, rows: most, gap });
+  const ties = pods.flatMap((pod, i) =>
+    nodes
+      .filter(({ name }) => name === pile[i]?.node)
+      .map(
+        (node) => `M${node.x + node.width} ${node.y + node.height / 2}L${x} ${pod.y + side / 2}`,
+      ),
+  );
   return {
     ...size,
     pods,
@@ -123,18 +141,49 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
       ...line('least', least, texts.atLeast(least), `${wanted} − maxUnavailable ${unavailable}`),
     ],
     ...own,
+    nodes,
+    wires: [...own.wires, ...ties],
     sum: show.has('spare')
       ? sumOf({ ready, least }, { x: x + side + over, y: topOf(least) }, input)
       : [],
     deadline:
       show.has('deadline') && deployment !== null
         ? {
-            x: room.x,
+            x: nodes[0]?.x ?? room.x,
             y: own.deployment === null ? ground + 20 : own.deployment.y + SAID,
             text: deployment.progressing,
           }
         : null,
   };
+}
+
+/** A column left of the pile and as high, in the place of the ReplicaSets; the first node is the lowest. */
+function nodesOf(
+  { nodes, pods, room, show, selection, texts }: RolloutInput,
+  pile: Readonly<Record<'x' | 'ground' | 'row' | 'rows' | 'gap', number>>,
+): NodeMark[] {
+  if (!show.has('nodes') || show.has('sets')) return [];
+  const row = pile.row * Math.min(1, pile.rows / nodes.length);
+  const width = Math.min(144, pile.x - room.x - 28);
+  const x = Math.max(room.x, pile.x - width - 64);
+  const needed = pods.at(-1)?.milliCpu ?? 0;
+  return nodes
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ id, name, isCordoned, allocatable }, i) => {
+      const taken = pods.reduce((sum, pod) => sum + (pod.node === name ? pod.milliCpu : 0), 0);
+      const isFull = taken + needed > milliValueOf(allocatable.cpu);
+      const detail = texts.node[isCordoned ? 'closed' : isFull ? 'full' : 'free'];
+      return {
+        x,
+        y: pile.ground - (i + 1) * row + pile.gap / 2,
+        width,
+        height: row - pile.gap,
+        ...naming(selection)(id, 'nodes', `${name}, ${detail}`),
+        name,
+        detail,
+        isGone: isCordoned,
+      };
+    });
 }
 
 function sumOf(
@@ -161,9 +210,12 @@ function sumOf(
 const SAID = 160;
 
 /** What is ready first, the old before the new; what ends is not counted and not drawn. */
-function piled({ pods }: RolloutInput, newest: string): readonly PodView[] {
+function piled({ pods, show }: RolloutInput, newest: string): readonly PodView[] {
   const rank = ({ isReady, owner }: PodView) => (isReady ? 0 : 2) + (owner === newest ? 1 : 0);
-  return pods.filter(({ isEnding }) => !isEnding).sort((a, b) => rank(a) - rank(b));
+  // In the order of their nodes, so that the lines to these do not cross.
+  const byNode = (a: PodView, b: PodView) =>
+    show.has('nodes') ? Number(a.node > b.node) - Number(a.node < b.node) : 0;
+  return pods.filter(({ isEnding }) => !isEnding).sort((a, b) => rank(a) - rank(b) || byNode(a, b));
 }
 
 /** Images by their order: the first is version 1. */

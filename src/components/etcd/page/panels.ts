@@ -47,6 +47,7 @@ export const ring = figure({
     'leases',
     'preVote',
     'ownTermCommit',
+    'persistBeforeAnswer',
   ],
   usual: ['members', 'leader', 'clients', 'values'],
   asks: 'beside',

@@ -74,7 +74,10 @@ export interface RaftTexts {
     readonly lease: string;
     /** An entry that carries no write. */
     readonly empty: string;
-    readonly rule: (rule: 'preVote' | 'ownTermCommit', isOn: boolean) => string;
+    readonly rule: (
+      rule: 'preVote' | 'ownTermCommit' | 'persistBeforeAnswer',
+      isOn: boolean,
+    ) => string;
     /** The numbers behind the picture, and their columns. */
     readonly known: string;
     readonly numbers: readonly string[];

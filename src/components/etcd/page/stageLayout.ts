@@ -138,7 +138,7 @@ export function layoutStage(input: StageInput): StagedRing {
   };
   const valuesAt = valuesIn(
     input,
-    show.has('logs') ? centre.y - radius / 2 : isNarrow ? centre.y : Infinity,
+    show.has('logs') ? centre.y - radius / 2 : isNarrow && !show.has('disks') ? centre.y : Infinity,
   );
   const members = world.members.map((member, i) => {
     const at = circles[i] ?? { ...centre, r };
@@ -233,8 +233,8 @@ function memberMark(
   { now, show, texts, isLarge }: StageInput,
   selected: boolean,
 ): Omit<MemberMark, 'values'> {
-  // Entries are compared with the leader's term, which is as large as theirs.
-  const hasTerm = show.has('entries') && appearanceOf(member) === 'leader';
+  // Entries are compared with the leader's term, which is as large as theirs. A disk takes its place.
+  const hasTerm = show.has('entries') && !show.has('disks') && appearanceOf(member) === 'leader';
   return {
     ...bodyOf(member, at, at.r),
     look: lookIn(member, show),
@@ -502,7 +502,7 @@ function votesOf(
 
 /** The rules that the lesson switches, as they stand now: in a corner that members and clients leave free. */
 function rulesOf({ world, show, room, texts }: StageInput, { isNarrow }: Plan): CountMark[] {
-  return (['preVote', 'ownTermCommit'] as const)
+  return (['preVote', 'ownTermCommit', 'persistBeforeAnswer'] as const)
     .filter((rule) => show.has(rule))
     .map((rule, i) => ({
       id: rule,

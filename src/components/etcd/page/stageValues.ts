@@ -32,7 +32,8 @@ export function valuesIn({ world, show, size, texts, isLarge = false }: Holding,
       ? [writes.map(({ label, index }) => ({ text: label, uncommitted: index > member.commit }))]
       : [...writes, ...behind].map((cell) => [
           {
-            text: `${cell.label || texts.stage.empty} ${texts.stage.term(cell.term)}`,
+            // Over a disk it says what the disk would say, so that the two can be compared.
+            text: `${cell.label || texts.stage.empty}${show.has('disks') ? '' : ` ${texts.stage.term(cell.term)}`}`,
             uncommitted: !isCommitted(cell),
             isLost: isLost(cell, world),
           },
