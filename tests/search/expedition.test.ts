@@ -1,0 +1,178 @@
+import { describe, expect, it } from 'vitest';
+import { fingerprintOf } from '../../src/player/inquiry';
+import { lookUp, outcomeOf } from '../../src/scenario/outcome';
+import { readDocument } from '../../src/scenario/read';
+import {
+  type Ask,
+  explore,
+  type Report,
+  RULES,
+  type Shown,
+  searchOf,
+} from '../../src/search/expedition';
+import { parseGoal, READY, type Written } from '../../src/search/goals';
+import { historyFor } from '../support/parts';
+
+const IS_FULL = process.env.ORRERY_FULL === '1';
+const LONG = { timeout: 900_000 };
+
+/** The first find, and the runs of the budget up to it; without one, the last report. */
+async function first(ask: Ask): Promise<Report> {
+  const search = searchOf(ask);
+  let runs = 0;
+  for (let number = 0; ; number += 1) {
+    const report = await explore(search, number);
+    runs += report.runs;
+    if (report.best.near === 1 || number === search.expeditions.length - 1)
+      return { ...report, runs };
+  }
+}
+
+/** Played by the player, which knows nothing of the search. */
+function played(document: Written) {
+  const read = readDocument(document);
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+  const history = historyFor({ scenario: read.scenario, seed: read.scenario.seed, actions: [] });
+  history.complete();
+  const at = (step: number, path: string) =>
+    lookUp(outcomeOf(history.worldAt(step), history.watched), path);
+  return { history, at };
+}
+
+/** It breaks a promise at its instant and not before, and without any one of its deeds it breaks none. */
+function expectShrunk({ document, step, fingerprint, deeds }: Shown): void {
+  const { history, at } = played(document);
+  expect([at(step - 1, 'raft.violations'), at(step, 'raft.violations')]).toEqual([
+    0,
+    expect.toSatisfy((count) => count > 0),
+  ]);
+  expect(fingerprintOf(history.worldAt(step))).toBe(fingerprint);
+  expect(deeds.length).toBeLessThanOrEqual(5);
+  const timeline = document.timeline as readonly Written[];
+  for (const left of timeline) {
+    const without = played({ ...document, timeline: timeline.filter((one) => one !== left) });
+    expect(
+      without.at(without.history.stepAt(history.timeOf(step)), 'raft.violations'),
+      JSON.stringify(left),
+    ).toBe(0);
+  }
+}
+
+describe('a broken promise', () => {
+  const asks = RULES.flatMap((rule) => [1, 2, 3].map((seed) => [rule, seed] as const));
+  it.each(IS_FULL ? asks : [['oneVotePerTerm', 1] as const])(
+    'is found within 2,000 runs without %s, and shrunk (seed %i)',
+    LONG,
+    async (rule, seed) => {
+      const { best, runs } = await first({
+        goal: 'broken-promise',
+        off: [rule],
+        budget: 2_000,
+        seed,
+      });
+      expect([best.near, runs <= 2_000]).toEqual([1, true]);
+      expect(best.settings[`cluster.etcd.rules.${rule}`]).toBe(false);
+      expectShrunk(best);
+    },
+  );
+
+  it.runIf(IS_FULL)('needs one rule off of three, and three members of five', LONG, async () => {
+    const document = { until: '10s', cluster: { etcd: { members: 5 } } };
+    const { best } = await first({ goal: 'broken-promise', off: RULES, document, deeds: 8 });
+    expect(Object.keys(best.settings).filter((path) => path.includes('rules'))).toHaveLength(1);
+    expect(best.settings['cluster.etcd.members']).toBe(3);
+    expectShrunk(best);
+  });
+
+  it('is not found with all rules on; the nearest run is handed back', async () => {
+    const { best, runs } = await first({ goal: 'broken-promise', budget: 40 });
+    expect([runs, best.near > 0, best.near < 1]).toEqual([40, true, true]);
+    const { history, at } = played(best.document);
+    expect(at(history.length, 'raft.violations')).toBe(0);
+  });
+});
+
+describe('a search', () => {
+  const ask: Ask = { goal: 'event role to=leader 2 times and etcd.term >= 2 for 1s', budget: 60 };
+
+  it('finds the same each time, and what its sentence says', async () => {
+    const report = await first(ask);
+    expect(await first(ask)).toEqual(report);
+    const { history, at } = played(report.best.document);
+    expect(report.best.deeds).toHaveLength(1);
+    expect(history.timeline.bands.length).toBeGreaterThan(1);
+    expect(at(history.stepAt(report.best.at - 1_000_000), 'etcd.term')).toBeGreaterThan(1);
+  });
+
+  it('varies only what it may', async () => {
+    const { best } = await first({
+      ...ask,
+      keepsSeed: true,
+      settings: {},
+      kinds: ['crashes'],
+      deeds: 1,
+    });
+    expect([best.near, best.document.seed, best.settings]).toEqual([1, 1, {}]);
+    expect(best.deeds.map(({ action }) => action.do)).toEqual(['crash']);
+  });
+
+  it('says which path has led nowhere', async () => {
+    const { blind } = await first({ goal: 'etcd.terms > 3 and etcd.term > 0', budget: 2 });
+    expect(blind).toEqual(['etcd.terms']);
+  });
+
+  it.each<[Ask, RegExp]>([
+    [{ goal: '' }, /nothing is asked for/],
+    [{ goal: 'two-leader' }, /two-leaders/],
+    [{ goal: 'no-write for 3' }, /no duration/],
+    [{ goal: 'etcd.term > many' }, /write a number/],
+    [{ goal: 'ectd.term > 3' }, /begins with "ectd".*etcd/],
+    [{ goal: 'event rol' }, /no event "rol".*role/],
+    [{ goal: 'moment cut' }, /no moment "cut"/],
+    [{ goal: 'stuck-rollout', document: {} }, /cluster with kubernetes/],
+    [{ goal: 'no-write', budget: 0 }, /budget cannot be 0/],
+    [{ goal: 'no-write', settings: { 'cluster.etcd.members': [99] } }, /cluster\.etcd\.members/],
+  ])('refuses %j', async (wrong, said) => {
+    await expect(first(wrong)).rejects.toThrow(said);
+  });
+
+  it('reads a label within a path', () => {
+    for (const sentence of ['pods.labels.app=web.ready <= 1', 'pods.labels.app=web.ready<=1'])
+      expect(parseGoal(sentence).parts[0]?.path).toBe('pods.labels.app=web.ready');
+  });
+});
+
+/** What is so at the telling instant, by paths that the probes do not read. */
+const SEEN: Readonly<Record<string, (at: (path: string) => unknown, shown: Shown) => boolean>> = {
+  'two-leaders': (at) => at('etcd.leaderCount') === 2,
+  'broken-promise': (at) => Number(at('raft.violations')) > 0,
+  'lost-write': (at) =>
+    Number(at('raft.violations')) > 0 && Number(at('clients.steady-writer.ok')) > 0,
+  'stale-read': (_, { settings }) => /lease|serializable/.test(JSON.stringify(settings)),
+  'no-write': (at) => at('clients.steady-writer.last.outcome') !== 'ok',
+  'pending-with-room': (at) => at('pods.scheduled') !== at('pods.total'),
+  'too-many-pods': (at) =>
+    Number(at('reallyRunning.total')) > Number(at('objects.deployments.default/web.spec.replicas')),
+  'stuck-rollout': (at) => Number(at('pods.images.web:1.active')) + Number(at('pods.pending')) > 0,
+  'stuck-namespace': (at) => at('objects.namespaces.shop.status.phase') === 'Terminating',
+};
+
+describe.runIf(IS_FULL)('a ready question', LONG, () => {
+  it.each(READY.map(({ name }) => name))(
+    '%s finds its run within the usual budget',
+    async (goal) => {
+      const off = /promise|lost/.test(goal) ? (['persistBeforeAnswer'] as const) : [];
+      const { best } = await first({ goal, off });
+      expect(best.near).toBe(1);
+      const { at } = played(best.document);
+      expect(SEEN[goal]?.((path) => at(best.step, path), best)).toBe(true);
+    },
+  );
+
+  it.each<Ask>([{ goal: 'lost-write' }, { goal: 'stale-read', settings: {} }])(
+    'finds nothing where etcd keeps its word: %j',
+    async (ask) => {
+      expect((await first(ask)).best.near).toBeLessThan(1);
+    },
+  );
+});
