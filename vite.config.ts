@@ -155,6 +155,32 @@ function verbsWithoutOffers(): Plugin {
   };
 }
 
+/** A search reads documents in the worker, and the reader knows the panels' records. Their drawings stay on the page. */
+function panelsWithoutCode(): Plugin {
+  return {
+    name: 'panels-without-code',
+    transform: {
+      filter: { id: /\/src\/components\/(?:.*\/)?panels\.ts$/ },
+      handler: (code) => code.replace(/\bimport\(/g, 'Promise.reject('),
+    },
+  };
+}
+
+/** The page reads a search's sentence and runs none of its probes, which would bring every component along. */
+function pageWithoutComponents(): Plugin {
+  return {
+    name: 'page-without-components',
+    apply: 'build',
+    transform: {
+      filter: { id: /\/src\/components\/list\.ts$/ },
+      handler(code) {
+        if (!code.includes('= LINES;')) this.error('COMPONENTS is no longer made of LINES');
+        return code.replace('= LINES;', '= [];');
+      },
+    },
+  };
+}
+
 /** The document itself asks for the page's own code: its entry would do so one journey later. */
 function preloadPage(): Plugin {
   return {
@@ -196,11 +222,12 @@ export default defineConfig({
     shipped.page,
     contentSecurityPolicy(),
     preloadPage(),
+    pageWithoutComponents(),
     offline(),
   ],
   worker: {
     format: 'es',
-    plugins: () => [shipped.worker, verbsWithoutOffers()],
+    plugins: () => [shipped.worker, verbsWithoutOffers(), panelsWithoutCode()],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },

@@ -214,5 +214,9 @@ closing:
       after: 900ms
       rests: true
       actions: [{ do: crash, target: e1 }, { do: crash, target: e2 }]
+  find:
+    label: { en: Let the model try to break it, ko: 모델이 깨뜨려 보게 하기 }
+    goal: broken-promise
+    here: true
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -48,6 +48,7 @@ const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });
 const MomentCode = part(() => import('./sharing/MomentCode'), { Frame });
 const Offline = part(() => import('./offline/OfflineDialog'), { Frame });
+const Find = part(() => import('./finding/FindDialog'), { Frame });
 const Presenting = part(() => import('./shell/Presenting'));
 
 export function App({ orrery }: { orrery: Orrery }) {
@@ -162,6 +163,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
     useOrreryState(({ view }) => view);
   const offlineOpen = useOrreryState(({ view }) => view.offlineOpen);
+  const findOpen = useOrreryState(({ view }) => view.findOpen);
   return (
     <>
       {keysOpen && <Keys />}
@@ -171,6 +173,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {shareOpen && hasRun && <Share />}
       {qrOpen && hasRun && <MomentCode />}
       {offlineOpen && <Offline />}
+      {findOpen && <Find />}
       {presenting !== null && <Presenting />}
       {isBlack && <Black />}
     </>

@@ -2,7 +2,9 @@
  * What travels between the page and the worker. Of what the other end has, only the changes are sent: a run that
  * plays sends sixty frames a second, and a branch shares its past with the run that it left.
  */
+
 import type { RunInput, UserAction } from '../scenario/types';
+import type { Ask } from '../search/expedition';
 import { type Patch, patched, patchOf } from './patch';
 import type { Frame, Move, Opened, Opening, QueryName, RunView } from './types';
 
@@ -14,7 +16,10 @@ export type Call =
   /** Asks whether anybody is there. */
   | { readonly call: 'ping' }
   /** Computes what will probably be opened next. */
-  | { readonly call: 'foresee'; readonly input: RunInput };
+  | { readonly call: 'foresee'; readonly input: RunInput }
+  /** Of a worker that searches and plays nothing: one expedition, and what a question can name. */
+  | { readonly call: 'explore'; readonly ask: Ask; readonly expedition: number }
+  | { readonly call: 'paths'; readonly ask: Ask };
 
 export type Request = Call & { readonly id: number };
 

@@ -13,7 +13,7 @@ const sender = new Sender();
 History.onReplayed = () => reply({ id: -1, answer: null });
 
 // Whoever opens another scenario later may have no network by then.
-setTimeout(() => void fetchAhead(), 3_000);
+const ahead = setTimeout(() => void fetchAhead(), 3_000);
 
 addEventListener('message', (event: MessageEvent<Request>) => {
   const id = event.data?.id;
@@ -47,6 +47,15 @@ async function answer(request: Request): Promise<unknown> {
       if (request.input.scenario.figure !== null)
         void fetchInquiries(request.input.scenario.cluster);
       return player.foresee(request.input);
+    case 'explore':
+      // It opens no other scenario.
+      clearTimeout(ahead);
+      return (await import('./scouting')).scout(request.ask, request.expedition, (answer) =>
+        reply({ id: -1, answer }),
+      );
+    case 'paths':
+      clearTimeout(ahead);
+      return (await import('./scouting')).pathsOf(request.ask);
     case 'ping':
       return null;
     default:
@@ -69,6 +78,7 @@ async function fetchAhead(): Promise<void> {
     import('./transcript'),
     import('./completion'),
     import('./lessonDoubts'),
+    import('./scouting'),
     import('../components/kubectl/cli/rehearsal'),
     import('../components/scheduler/board'),
     import('../components/scheduler/sim/cel'),

@@ -243,7 +243,10 @@ export function beginEarly(): (input: RunInput) => void {
 function begin(): Worker {
   const ready = spare;
   spare = null;
-  return (
-    ready ?? new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'orrery' })
-  );
+  return ready ?? newWorker();
+}
+
+/** Also for searches: a second entry would have all components a second time. */
+export function newWorker(): Worker {
+  return new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'orrery' });
 }

@@ -360,6 +360,22 @@ const entries = VERBS.map(({ verb, fields }) =>
   }),
 );
 
+/** What is absent, the search fills in; it also reads the sentence. */
+const find = v.strictObject({
+  label: bilingual,
+  goal: v.pipe(v.string('write what is looked for, such as two-leaders'), v.minLength(1)),
+  here: v.optional(v.boolean(), false),
+  budget: v.exactOptional(integer(1, 10_000_000)),
+  seed: v.exactOptional(integer(0, 0xffff_ffff)),
+  deeds: v.exactOptional(integer(0, 20)),
+  kinds: v.exactOptional(v.array(v.picklist(['crashes', 'cuts', 'timing', 'kubectl']))),
+  settings: v.exactOptional(v.record(path, v.array(v.unknown()))),
+  keepsSeed: v.exactOptional(v.boolean()),
+  off: v.exactOptional(
+    v.array(v.picklist(['ownTermCommit', 'oneVotePerTerm', 'persistBeforeAnswer'])),
+  ),
+});
+
 const closing = v.strictObject({
   takeaway: bilingual,
   note: v.optional(noteCode, ''),
@@ -386,6 +402,7 @@ const closing = v.strictObject({
     ),
     [],
   ),
+  find: v.optional(find),
   facts: v.optional(v.record(name, fact), {}),
 });
 

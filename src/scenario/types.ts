@@ -161,6 +161,20 @@ export interface Closing {
     readonly because?: Bilingual | undefined;
     readonly actions: readonly Action[];
   }[];
+  /** A button that has the model search. Beside `label` and `here` it is the search's `Ask`, without a document. */
+  readonly find?: {
+    readonly label: Bilingual;
+    /** It is asked in this scenario; false = in a plain cluster. */
+    readonly here: boolean;
+    readonly goal: string;
+    readonly budget?: number;
+    readonly seed?: number;
+    readonly deeds?: number;
+    readonly kinds?: readonly ('crashes' | 'cuts' | 'timing' | 'kubectl')[];
+    readonly settings?: Readonly<Record<string, readonly unknown[]>>;
+    readonly keepsSeed?: boolean;
+    readonly off?: readonly ('ownTermCommit' | 'oneVotePerTerm' | 'persistBeforeAnswer')[];
+  };
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 

@@ -23,6 +23,9 @@ export const NEW_LESSON = {
   title: { en: 'Write a lesson', ko: '레슨 만들기' },
 } as const;
 
+/** A dialog, so it has no link. */
+export const FIND = { title: { en: 'Find a run', ko: '실행 찾기' } } as const;
+
 export type Place =
   /** The link has not been read yet. */
   | { readonly page: 'opening' }

@@ -30,6 +30,8 @@ export interface View {
   readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl' | 'print' | 'film';
   /** The dialog with the classroom file is open. */
   readonly offlineOpen: boolean;
+  /** The dialog that searches for a run is open; `lesson` = with the question of the lesson's closing. */
+  readonly findOpen: boolean | 'lesson';
   /** One is stored in this browser, and the viewer has not put it off. */
   readonly hasNewVersion: boolean;
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
@@ -90,6 +92,7 @@ export const nothingOpen = {
   paletteOpen: false,
   shareOpen: false,
   offlineOpen: false,
+  findOpen: false,
   qrOpen: false,
   incoming: null,
   manifests: null,
@@ -127,6 +130,7 @@ export const defaultView: View = {
   paletteOpen: false,
   shareOpen: false,
   offlineOpen: false,
+  findOpen: false,
   hasNewVersion: false,
   incoming: null,
   manifests: null,

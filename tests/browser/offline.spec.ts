@@ -262,6 +262,13 @@ test('the classroom file runs from disk, without a request, as the site does', a
     await file.keyboard.press('Enter');
     await expect(file.locator('[data-output]').last()).toContainText('Ready');
   });
+
+  await inFullRun('a search, in workers of its own', async () => {
+    await file.getByRole('button', { name: 'Find a run' }).click();
+    await file.getByRole('button', { name: 'Search', exact: true }).click();
+    await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
+    await expect(file.getByRole('heading', { level: 1 })).toContainText('two members lead at once');
+  });
   expect(heard).toEqual([]);
 
   await test.step('its policy lets nothing out and no script in, even with its nonce', async () => {

@@ -1,6 +1,7 @@
 import { useLicences } from '../shell/useLicences';
 import '../../ui/styles/acting.css';
 import { useState } from 'react';
+import { FIND } from '../../store/place';
 import { changeView } from '../../store/store';
 import { otherLang, type Theme } from '../../store/view';
 import { part } from '../../ui/later';
@@ -67,6 +68,7 @@ function More() {
   const { store } = useOrrery();
   const theme = useOrreryState(({ view }) => view.theme);
   const [isOpen, setOpen] = useState(false);
+  const lang = useOrreryState(({ view }) => view.lang);
   const label = say('more.label');
   const licences = useLicences();
   const leave = (changes: Parameters<typeof changeView>[1]) => {
@@ -99,6 +101,9 @@ function More() {
             onClick={() => leave({ incoming: { name: '', text: '' } })}
           >
             {say('more.open')}
+          </button>
+          <button type="button" aria-haspopup="dialog" onClick={() => leave({ findOpen: true })}>
+            {FIND.title[lang]}…
           </button>
           <button type="button" aria-haspopup="dialog" onClick={() => leave({ offlineOpen: true })}>
             {say('more.classroom')}

@@ -5,6 +5,7 @@ import { ownDeeds } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { ruleAt } from '../acting/branchTexts';
+import { AskButton } from './AskButton';
 import { useNextLesson } from './LessonPage';
 import { texts } from './lessonTexts';
 import { Words } from './Sentence';
@@ -61,6 +62,7 @@ export default function Challenge() {
           {deed.label[lang]}
         </button>
       ))}
+      <AskButton className="btn deed" />
       <span className={isHeld ? 'go-on' : 'go-on unneeded'}>
         {texts[lang].paused}{' '}
         <button type="button" className="btn primary" onClick={() => session.play()}>

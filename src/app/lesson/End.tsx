@@ -6,6 +6,7 @@ import { useOrreryState } from '../../ui/orrery';
 import { Struck } from '../../ui/Struck';
 import { claimOf } from '../gallery/claims';
 import type { CatalogueEntry } from '../gallery/library';
+import { AskButton } from './AskButton';
 import { texts } from './lessonTexts';
 import { type Shares, variantOf } from './room';
 import { Words } from './Sentence';
@@ -82,6 +83,7 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
         <button type="button" className="btn" onClick={() => moves.explore()}>
           {words.exploreHere} <kbd>E</kbd>
         </button>
+        <AskButton className="btn" />
       </section>
       {next !== null && (
         <section className="next-lesson">

@@ -8,6 +8,7 @@ export function makingEntries({ place, run }: State): Entry[] {
   return [
     ...(place.page === 'build' ? [] : [build]),
     writeLesson,
+    findRun,
     classroomFile,
     ...(run === null
       ? []
@@ -29,6 +30,14 @@ const writeLesson: Entry = {
   title: NEW_LESSON.title,
   words: 'new own lecture template guide editor 새 레슨 수업 강의 템플릿 안내 편집기',
   run: ({ follow }) => follow(NEW_LESSON.link),
+};
+
+const findRun: Entry = {
+  id: 'find-run',
+  group: 'commands',
+  title: { en: 'Find me a run where …', ko: '이런 실행을 찾아 주세요…' },
+  words: 'search counterexample fuzz shrink 검색 탐색 반례 찾기',
+  run: ({ store }) => changeView(store, { findOpen: true }),
 };
 
 const classroomFile: Entry = {

@@ -4,7 +4,7 @@ import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { Hint } from '../lesson/Hint';
 import { useLesson } from '../lesson/useLesson';
 import { NoteMargin } from './NoteMargin';
-import { ConsoleButton, ModeSwitch, SeedField, ShareButton } from './TopBar';
+import { ConsoleButton, ModeSwitch, SearchButton, SeedField, ShareButton } from './TopBar';
 import { FindButton, LangButton, ThemeButton } from './ViewButtons';
 
 /** What follows the picture: the note, the hint, and the step to take next. */
@@ -51,6 +51,7 @@ function ArticleSettings() {
       <ThemeButton />
       <ShareButton />
       {hasLesson && <ConsoleButton />}
+      <SearchButton />
       <FindButton />
       <MarksButton />
     </footer>

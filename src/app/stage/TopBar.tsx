@@ -1,7 +1,7 @@
 import './topBar.css';
 import { type FormEvent, useId } from 'react';
 import { hasConsole, isConsoleOpen } from '../../store/acting';
-import { BUILDER } from '../../store/place';
+import { BUILDER, FIND } from '../../store/place';
 import { hasScenes } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { secondLang } from '../../store/view';
@@ -39,6 +39,7 @@ export function TopBar() {
       <LangButton />
       <ThemeButton />
       <ConsoleButton />
+      <SearchButton />
       <EditButton className="quiet" />
       <ShareButton />
       <FindButton />
@@ -196,6 +197,22 @@ export function ConsoleButton() {
       onClick={() => changeView(store, { consoleOpen: !isOpen, consoleLine: '' })}
     >
       {say('bar.console')}
+    </button>
+  );
+}
+
+/** Opens the dialog in which the model looks for a run by itself. */
+export function SearchButton() {
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  return (
+    <button
+      type="button"
+      className="quiet search-button"
+      aria-haspopup="dialog"
+      onClick={() => changeView(store, { findOpen: true })}
+    >
+      {FIND.title[lang]}
     </button>
   );
 }

@@ -1,4 +1,6 @@
 /** What tests ask the model in Node, to compare the page with it. They get it from `inNode()`. */
+export { formatLink } from '../../../src/link/link';
 export { historyOf } from '../../../src/player/history';
 export { readDocument } from '../../../src/scenario/read';
 export { parseScenario } from '../../../src/scenario/yaml';
+export { explore, linkOfShown, searchOf } from '../../../src/search/expedition';
