@@ -215,7 +215,7 @@ closing:
       rests: true
       actions: [{ do: crash, target: e1 }, { do: crash, target: e2 }]
   find:
-    label: { en: Let the model try to break it, ko: 모델이 깨뜨려 보게 하기 }
+    label: { en: Let the model try, ko: 모델에게 맡기기 }
     goal: broken-promise
     here: true
 focus: etcd/e1

@@ -204,6 +204,7 @@ describe('the palette of the gallery', () => {
       'pending',
       'build',
       'write-lesson',
+      'find-run',
       'classroom-file',
     ]);
   });

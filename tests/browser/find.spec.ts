@@ -10,7 +10,7 @@ import {
   test,
 } from './support/test';
 
-/** Each search starts workers, which is dear: every day there is one. */
+/** Each search starts workers, which is dear: every day there is one, and a short one. */
 const FULL = process.env.ORRERY_FULL === '1';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -26,7 +26,8 @@ test('the page finds the run that Node finds, and the link of either opens it', 
   page,
 }) => {
   const { explore, formatLink, linkOfShown, searchOf } = await inNode();
-  const search = searchOf({ goal: 'two-leaders' });
+  const goal = FULL ? 'two-leaders' : 'etcd.leaderCount = 1';
+  const search = searchOf({ goal });
   let report = await explore(search, 0);
   let { runs } = report;
   while (report.best.near < 1 && report.expedition + 1 < search.expeditions.length) {
@@ -41,6 +42,9 @@ test('the page finds the run that Node finds, and the link of either opens it', 
   await page.evaluate(() => window.orrery?.seek({ at: 100_000 }));
   await expect(page).toHaveURL(/[?&]t=/);
   await button(page, 'Find a run').click();
+  await page.getByLabel('As text').fill(goal);
+  await page.getByText('What may vary').click();
+  await page.getByLabel('a plain cluster').check();
   await button(page, 'Search').click();
   await expect(said(page)).toContainText(`Found after ${runs} run`);
   await expect(page.locator('.find-deeds li')).toHaveCount(best.deeds.length + 1);
@@ -61,7 +65,7 @@ if (FULL) {
   }) => {
     await open(page, '#/s/own-term?step=9');
     const workers = page.workers().length;
-    await button(page, 'Let the model try to break it').click();
+    await button(page, 'Let the model try').click();
     await expect(page.getByLabel('As text')).toHaveValue('broken-promise');
     await page.getByText('What may vary').click();
     await expect(page.getByLabel('this scenario')).toBeChecked();
@@ -76,7 +80,7 @@ if (FULL) {
     await page.keyboard.press('Escape');
     await expect.poll(() => page.workers().length).toBe(workers);
 
-    await button(page, 'Let the model try to break it').click();
+    await button(page, 'Let the model try').click();
     await page.getByText('What may vary').click();
     await page.getByLabel('runs at most').fill('10');
     await button(page, 'Search').click();
@@ -101,7 +105,7 @@ if (FULL) {
     await expect(page.getByText(/is broken/).first()).toBeVisible();
     await page.goBack();
     await page.goBack();
-    await expect(button(page, 'Let the model try to break it')).toBeVisible();
+    await expect(button(page, 'Let the model try')).toBeVisible();
   });
 
   test('a sentence of its own is built from what the run has, and says what is wrong', async ({

@@ -38,9 +38,11 @@ export function FoundRun({ shown, ground, children }: Props) {
     event.preventDefault();
     const hash = await formatLink(link);
     changeView(store, { findOpen: false });
-    // An entry of its own, so that Back returns; and the causes are in sight even where the inspector has no column.
+    // An entry of its own, so that Back returns.
     if (window.location.hash !== hash) window.history.pushState(null, '', hash);
-    await address.open(hash, { view: { inspectorOpen: true } });
+    // On a phone the way in here is at the foot of the page.
+    window.scrollTo(0, 0);
+    await address.open(hash, {});
   }
 
   return (
@@ -107,6 +109,7 @@ function described(shown: Shown, ground: Written): Shown {
       : both((lang) => texts[lang].notQuite(metadata.title[lang] ?? metadata.title));
   const summary = both((lang) =>
     [
+      `${title[lang] ?? title}.`,
       ...circumstances(shown, ground, lang),
       ...shown.deeds.map(({ at, action }) => `${printTime(at)}: ${tellAction(action, lang)}`),
     ]

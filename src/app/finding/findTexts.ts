@@ -96,7 +96,7 @@ const en = {
   found: (runs: string) => `Found after ${runs} ${runs === '1' ? 'run' : 'runs'}.`,
   another: (runs: string) => `Another one, after ${runs} runs.`,
   shrunk: (from: number, to: number) =>
-    `Shrunk from ${from} ${from === 1 ? 'deed' : 'deeds'} to ${to}.`,
+    `Shrunk from ${from} ${from === 1 ? 'deed' : 'deeds'} to\u00a0${to}.`,
   none: (runs: string) => `None in ${runs} ${runs === '1' ? 'run' : 'runs'}.`,
   noOther: (runs: string) => `No other in ${runs} runs.`,
   noProof: 'That is no proof.',
