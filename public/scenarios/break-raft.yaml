@@ -190,5 +190,9 @@ closing:
       because:
         en: e2 crashes before it has said “saved”. So x=2 never gets its “ok”, and no promise is broken.
         ko: e2는 “저장함”이라고 답하기 전에 죽어요. x=2는 “ok”를 받지 못하니 깨지는 약속도 없어요.
+  find:
+    label: { en: Let Orrery search, ko: Orrery가 찾게 하기 }
+    goal: broken-promise
+    off: [oneVotePerTerm]
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

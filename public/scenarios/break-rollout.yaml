@@ -179,3 +179,8 @@ closing:
       because:
         en: An old pod goes first and makes room. The price is that at times only two serve.
         ko: 옛 파드가 먼저 나가 자리를 내줘요. 대신 둘만 일하는 때가 있어요.
+  find:
+    label: { en: Let Orrery search, ko: Orrery가 찾게 하기 }
+    goal: stuck-rollout
+    deeds: 1
+    settings: {}

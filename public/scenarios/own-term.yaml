@@ -215,7 +215,7 @@ closing:
       rests: true
       actions: [{ do: crash, target: e1 }, { do: crash, target: e2 }]
   find:
-    label: { en: Let the model try, ko: 모델에게 맡기기 }
+    label: { en: Let Orrery search, ko: Orrery가 찾게 하기 }
     goal: broken-promise
     here: true
 focus: etcd/e1

@@ -502,7 +502,17 @@ class Expedition {
     const until = writtenDuration(
       Math.max(Math.ceil(peak.at / 1e6) * 1e6 + 3e6, this.search.scenario.until),
     );
-    const document = { ...plain, until, timeline: [...own, ...added.map(({ entry }) => entry)] };
+    const { en, ko } = this.search.scenario.title;
+    const title =
+      peak.near === 1
+        ? { en, ko }
+        : { en: `Not found, only the nearest: ${en}`, ko: `찾지 못함, 가장 가까운 것: ${ko}` };
+    const document = {
+      ...plain,
+      metadata: { name: 'found', title },
+      until,
+      timeline: [...own, ...added.map(({ entry }) => entry)],
+    };
     const scenario = scenarioOf(document);
     const { system, world } = compile({ scenario, seed: plan.seed, actions: [] }, this.parts);
     const there = runUntil(system, world, { step: peak.step });
@@ -514,7 +524,11 @@ class Expedition {
       ...{ at, step, about, near },
       fingerprint: sha256Hex(canonicalJson(there)).slice(0, 8),
       deeds: scenario.timeline.slice(own.length).map(({ at, action }) => ({ at: at ?? 0, action })),
-      settings: plan.settings,
+      settings: Object.fromEntries(
+        Object.entries(plan.settings).filter(
+          ([path, value]) => value !== lookUp(this.search.document, path),
+        ),
+      ),
     };
   }
 }

@@ -110,7 +110,7 @@ export const READY: readonly Ready[] = [
     name: 'two-leaders',
     words: { en: 'two members lead at once', ko: '리더가 한꺼번에 둘인 실행' },
     means: {
-      en: 'Both take themselves for the leader, in whichever terms.',
+      en: 'Both run, and take themselves for the leader, in whichever terms.',
       ko: '임기가 달라도 둘 다 자기가 리더라고 여기면 돼요.',
     },
     ground: ETCD,

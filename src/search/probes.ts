@@ -1,6 +1,6 @@
 import type { ObjectOutcome } from '../components/apiserver/objectOutcome';
 import type { ClusterWorld, Watched } from '../components/contract';
-import { memberName, membersIn } from '../components/etcd/members';
+import { membersIn } from '../components/etcd/members';
 import { labelOfEntry } from '../components/etcd/observe';
 import { majority } from '../components/etcd/raft/commit';
 import type { RaftWitness } from '../components/etcd/raft/invariants';
@@ -117,7 +117,7 @@ export const brokenPromise: Probe = (before, event, world) => {
 export const twoLeaders: Probe = (before, event, world) => {
   if (!movesRaft(event)) return before;
   const roles = membersIn(world).flatMap(({ status, raft }) =>
-    status === 'stopped' ? [] : raft.role,
+    status === 'running' ? raft.role : [],
   );
   const leaders = roles.filter((role) => role === 'leader').length;
   const standing = roles.filter((role) => role !== 'follower').length;
@@ -134,11 +134,12 @@ interface Heard extends Promised {
 function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
   const answer = notes.find(({ reason, data }) => reason === 'answer' && data.outcome === 'ok');
   if (answer?.about !== STEADY.writer && answer?.about !== STEADY.reader) return null;
-  const { label, text, member, sentAt } = answer.data;
+  const { label, text, sentAt } = answer.data;
   const isRead = answer.about === STEADY.reader;
   const written = isRead ? `${STEADY.key}=${text}` : String(label).replace('put ', '');
-  const log = membersIn(world).find(({ raft }) => raft.id === memberName(String(member)))?.raft.log;
-  const entry = log?.entries.slice().findLast((one) => labelOfEntry(one) === written);
+  const entry = membersIn(world)
+    .flatMap(({ raft }) => raft.log.entries.slice().filter(({ index }) => index <= raft.commit))
+    .findLast((one) => labelOfEntry(one) === written);
   // What has gone into a snapshot has no place by which it could be judged.
   if (entry === undefined && (!isRead || /^\d+$/.test(String(text)))) return null;
   return { at, sentAt: Number(sentAt), isRead, index: entry?.index ?? 0, term: entry?.term ?? 0 };
@@ -152,14 +153,12 @@ export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
   const isGone = memory.some(({ index, term }) =>
     members.some(({ raft }) => raft.commit >= index && (termAt(raft.log, index) ?? term) !== term),
   );
-  const isAtStake = memory.some(({ index, term }) =>
-    members.some(
-      ({ raft }) =>
-        raft.role === 'leader' &&
-        raft.term > term &&
-        index > raft.log.snapshot.index &&
-        termAt(raft.log, index) !== term,
-    ),
+  // A leader that is deposed may lack it without harm.
+  const newest = members.find(
+    ({ raft }) => raft.role === 'leader' && members.every((other) => other.raft.term <= raft.term),
+  )?.raft.log;
+  const isAtStake = memory.some(
+    ({ index, term }) => newest && index > newest.snapshot.index && termAt(newest, index) !== term,
   );
   return { near: isGone ? 1 : isAtStake ? 0.95 : peril(world, memory.at(-1)), memory };
 };

@@ -65,7 +65,7 @@ if (FULL) {
   }) => {
     await open(page, '#/s/own-term?step=9');
     const workers = page.workers().length;
-    await button(page, 'Let the model try').click();
+    await button(page, 'Let Orrery search').click();
     await expect(page.getByLabel('As text')).toHaveValue('broken-promise');
     await page.getByText('What may vary').click();
     await expect(page.getByLabel('this scenario')).toBeChecked();
@@ -80,7 +80,7 @@ if (FULL) {
     await page.keyboard.press('Escape');
     await expect.poll(() => page.workers().length).toBe(workers);
 
-    await button(page, 'Let the model try').click();
+    await button(page, 'Let Orrery search').click();
     await page.getByText('What may vary').click();
     await page.getByLabel('runs at most').fill('10');
     await button(page, 'Search').click();
@@ -105,7 +105,7 @@ if (FULL) {
     await expect(page.getByText(/is broken/).first()).toBeVisible();
     await page.goBack();
     await page.goBack();
-    await expect(button(page, 'Let the model try')).toBeVisible();
+    await expect(button(page, 'Let Orrery search')).toBeVisible();
   });
 
   test('a sentence of its own is built from what the run has, and says what is wrong', async ({

@@ -1,4 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { shippedIds } from '../../src/cli/input';
 import { fingerprintOf } from '../../src/player/inquiry';
 import { lookUp, outcomeOf } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
@@ -134,6 +137,15 @@ describe('a search', () => {
     [{ goal: 'no-write', settings: { 'cluster.etcd.members': [99] } }, /cluster\.etcd\.members/],
   ])('refuses %j', async (wrong, said) => {
     await expect(first(wrong)).rejects.toThrow(said);
+  });
+
+  it('can be asked what each lesson asks at its end', () => {
+    const asking = shippedIds().flatMap((id) => {
+      const text = readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
+      return text.includes('\n  find:') ? parse(text).closing.find : [];
+    });
+    expect(asking.length).toBeGreaterThan(2);
+    for (const ask of asking) expect(searchOf(ask).goal.ready).toHaveLength(1);
   });
 
   it('reads a label within a path', () => {

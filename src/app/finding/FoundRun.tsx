@@ -1,7 +1,6 @@
 import { type MouseEvent, type ReactNode, useMemo } from 'react';
 import { tellAction } from '../../components/list';
 import { formatLink } from '../../link/link';
-import { lookUp } from '../../scenario/outcome';
 import { linkOfShown, RULES, type Shown } from '../../search/expedition';
 import type { Written } from '../../search/goals';
 import { changeView } from '../../store/store';
@@ -84,7 +83,6 @@ function circumstances({ document, deeds, settings }: Shown, ground: Written, la
   const off = RULES.filter((rule) => settings[`cluster.etcd.rules.${rule}`] === false);
   const others = Object.entries(settings)
     .filter(([path]) => !off.some((rule) => path.endsWith(`.rules.${rule}`)))
-    .filter(([path, value]) => JSON.stringify(lookUp(ground, path)) !== JSON.stringify(value))
     .map(([path, value]) => `${settingName(path, lang)}: ${valueWords(value, lang)}`);
   const hasOwn = deeds.length > 0 && Array.isArray(ground.timeline) && ground.timeline.length > 0;
   return [
@@ -96,27 +94,23 @@ function circumstances({ document, deeds, settings }: Shown, ground: Written, la
 /** Characters of a document's text, at the most. */
 const LONGEST = 2_000;
 
-/** Whoever opens its link reads there what was done, and no title that claims what was not found. */
+/** Whoever opens its link reads there what was done. */
 function described(shown: Shown, ground: Written): Shown {
   const metadata = Object(shown.document.metadata);
   const both = (say: (lang: Lang) => string) => ({
     en: say('en').slice(0, LONGEST),
     ko: say('ko').slice(0, LONGEST),
   });
-  const title =
-    shown.near === 1
-      ? metadata.title
-      : both((lang) => texts[lang].notQuite(metadata.title[lang] ?? metadata.title));
   const summary = both((lang) =>
     [
-      `${title[lang] ?? title}.`,
+      `${metadata.title[lang]}.`,
       ...circumstances(shown, ground, lang),
       ...shown.deeds.map(({ at, action }) => `${printTime(at)}: ${tellAction(action, lang)}`),
     ]
       .join(' · ')
       .replaceAll('. · ', '. '),
   );
-  return { ...shown, document: { ...shown.document, metadata: { ...metadata, title, summary } } };
+  return { ...shown, document: { ...shown.document, metadata: { ...metadata, summary } } };
 }
 
 function valueWords(value: unknown, lang: Lang): string {

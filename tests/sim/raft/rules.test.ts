@@ -4,6 +4,7 @@ import { elapse, ticksToDeadline } from '../../../src/components/etcd/raft/campa
 import { whyNotCommitted } from '../../../src/components/etcd/raft/commit';
 import { judgeVote } from '../../../src/components/etcd/raft/follower';
 import { startWitness, witness } from '../../../src/components/etcd/raft/invariants';
+import { entriesBetween } from '../../../src/components/etcd/raft/log';
 import { createRaft, step, takeReady } from '../../../src/components/etcd/raft/raft';
 import { draftOf } from '../../../src/components/etcd/raft/turn';
 import type {
@@ -111,6 +112,12 @@ describe('a vote', () => {
 });
 
 describe('a leader', () => {
+  test('sends one entry at a time where a message has no room, even entries without data', () => {
+    const empty = [1, 2].map((index): Entry => ({ term: index, index, data: null, size: 0 }));
+    const log = { ...node('e1').log, entries: AppendList.of(empty) };
+    expect([0, 100].map((room) => entriesBetween(log, 1, 2, room).length)).toEqual([1, 2]);
+  });
+
   test('says which acknowledgements an entry lacks', () => {
     const state = step(leader(), { type: 'propose', data: 'x', size: 1 }, 2).state;
     expect(state.role).toBe('leader');
