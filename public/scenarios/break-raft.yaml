@@ -172,8 +172,8 @@ lesson:
     noteRef: E5
 closing:
   takeaway:
-    en: A rule can seem needless in every calm run, and be there for a few milliseconds.
-    ko: 평소에는 쓸모없어 보이는 규칙이 단 몇 밀리초를 위해 있기도 해요.
+    en: A rule can seem needless in every calm run, and still decide everything in one bad instant.
+    ko: 평소에는 쓸모없어 보이는 규칙이 단 한 번의 나쁜 순간에 모든 것을 가르기도 해요.
   note: ""
   card:
     en: A real etcd member answers its leader only when its disk has the write.

@@ -164,6 +164,7 @@ closing:
     ko: 다시 움직이게 해 보세요. 업데이트를 멈추는 또 다른 행동 하나를 Orrery가 찾게 해도 돼요.
   deeds:
     - label: { en: Open node-d again, ko: node-d 다시 열기 }
+      at: 60s
       after: 25s
       rests: true
       actions: [{ do: uncordon, node: node-d }]
@@ -171,6 +172,7 @@ closing:
         en: The new pod has room. Then each old pod that goes makes room for the next.
         ko: 새 파드에 자리가 생겨요. 그 뒤로는 옛 파드가 나간 자리에 다음 파드가 들어가요.
     - label: { en: Let one pod be missing, ko: 하나는 빠져도 되게 하기 }
+      at: 60s
       after: 25s
       rests: true
       actions:

@@ -1,7 +1,7 @@
 import type { Parts } from '../components/contract';
 import type { EtcdSpec } from '../components/etcd/types';
-import { happenings, partsOf } from '../components/list';
-import { suggestion } from '../components/suggest';
+import { happenings, partsOf, tellAction } from '../components/list';
+import { nearest, suggestion } from '../components/suggest';
 import { writtenDuration } from '../components/values';
 import { drawInteger } from '../kernel/draw';
 import { canonicalJson } from '../kernel/json';
@@ -12,7 +12,7 @@ import { ENGINE, type Link } from '../link/link';
 import { compile } from '../scenario/compile';
 import { lookUp, outcomeOf } from '../scenario/outcome';
 import { pathText, readDocument } from '../scenario/read';
-import type { Scenario, UserAction } from '../scenario/types';
+import type { Bilingual, Scenario, UserAction } from '../scenario/types';
 import {
   AskError,
   type Goal,
@@ -75,6 +75,8 @@ export interface Shown {
   readonly step: number;
   readonly about: string;
   readonly fingerprint: string;
+  /** What is so there; null = it is only the nearest. */
+  readonly says: Bilingual | null;
   /** What the search has added to the timeline, and what it has set otherwise, rules included. */
   readonly deeds: readonly UserAction[];
   readonly settings: Written;
@@ -251,13 +253,34 @@ export async function explore(
   const { scenario, goal } = search;
   const parts = await partsOf(scenario.cluster, scenario);
   const { world } = compile({ scenario, seed: 1, actions: [] }, parts);
-  const roots = Object.keys(outcomeOf(world, { cluster: scenario.cluster, parts, cuts: [] }));
-  for (const { path } of goal.parts) {
-    const root = path?.split('.')[0];
-    if (root !== undefined && !roots.includes(root))
-      throw new AskError(`no path of this cluster begins with "${root}"`, suggestion(root, roots));
-  }
+  const outcome = outcomeOf(world, { cluster: scenario.cluster, parts, cuts: [] });
+  for (const { path } of goal.parts) if (path !== undefined) checkPath(path, outcome);
   return new Expedition(search, number, parts, onRun).report();
+}
+
+/** Much of an outcome comes to be during a run: beyond its first word, only what looks misspelt is refused. */
+function checkPath(path: string, outcome: object): void {
+  const keys = path.split('.');
+  const [root = ''] = keys;
+  if (!Object.hasOwn(outcome, root))
+    throw new AskError(
+      `no path of this cluster begins with "${root}"`,
+      suggestion(root, Object.keys(outcome)),
+    );
+  const value = lookUp(outcome, path);
+  if (typeof value === 'object' && value !== null)
+    throw new AskError(
+      `${path} is no single value`,
+      `go on with one of: ${Object.keys(value).slice(0, 12).join(', ')}`,
+    );
+  const wrong = keys.findIndex(
+    (_, i) => lookUp(outcome, keys.slice(0, i + 1).join('.')) === undefined,
+  );
+  const within = keys.slice(0, wrong).join('.');
+  const key = keys[wrong] ?? '';
+  const meant =
+    /^[a-z]+$/i.test(key) && nearest(key, Object.keys(lookUp(outcome, within) ?? {}), 1);
+  if (meant) throw new AskError(`${within} has no "${key}"`, `did you mean "${meant}"?`);
 }
 
 /** Runs that are kept to be varied. */
@@ -519,18 +542,46 @@ class Expedition {
     if (there.at !== peak.at)
       throw new Error('a run that was found plays otherwise from its document');
     const { at, step, about, near } = peak;
-    return {
-      document,
-      ...{ at, step, about, near },
-      fingerprint: sha256Hex(canonicalJson(there)).slice(0, 8),
-      deeds: scenario.timeline.slice(own.length).map(({ at, action }) => ({ at: at ?? 0, action })),
-      settings: Object.fromEntries(
-        Object.entries(plan.settings).filter(
-          ([path, value]) => value !== lookUp(this.search.document, path),
-        ),
+    const deeds = scenario.timeline
+      .slice(own.length)
+      .map(({ at, action }) => ({ at: at ?? 0, action }));
+    const settings = Object.fromEntries(
+      Object.entries(plan.settings).filter(
+        ([path, value]) => value !== lookUp(this.search.document, path),
       ),
-    };
+    );
+    const said = (lang: keyof Bilingual) =>
+      peak.says.map((one) => one[lang]).join('; ') || this.search.sentence;
+    const says = near === 1 ? { en: said('en'), ko: said('ko') } : null;
+    const fingerprint = sha256Hex(canonicalJson(there)).slice(0, 8);
+    const changed = Object.entries(settings).map(
+      ([path, value]) => `${path}: ${JSON.stringify(value)}`,
+    );
+    return summarised(
+      { document, at, step, about, near, says, fingerprint, deeds, settings },
+      () => changed,
+    );
   }
+}
+
+/** Whoever opens its link reads there what is set otherwise, what was done and what came of it, a line for each. */
+export function summarised(
+  shown: Shown,
+  settings: (lang: keyof Bilingual) => readonly string[],
+): Shown {
+  const { document, deeds, at, says } = shown;
+  const time = (micros: number) => `${(Math.floor(micros / 1_000) / 1_000).toFixed(3)} s`;
+  const told = (lang: keyof Bilingual) =>
+    [
+      ...settings(lang),
+      ...deeds.map((deed) => `${time(deed.at)}: ${tellAction(deed.action, lang)}`),
+      ...(says === null ? [] : [`${time(at)}: ${says[lang]}`]),
+    ]
+      .join('\n')
+      // As long as a document may have it.
+      .slice(0, 2_000) || '–';
+  const metadata = { ...Object(document.metadata), summary: { en: told('en'), ko: told('ko') } };
+  return { ...shown, document: { ...document, metadata } };
 }
 
 /** Nearer first; of two that are as near, the one that has stayed there, then the one with fewer deeds. */
@@ -563,8 +614,8 @@ function withSetting(plan: Plan, path: string, value: unknown): Plan {
   };
 }
 
-/** Counts of machines, which are made as small as they may be. Every other setting is best left as the document has it. */
-const SIZES = ['cluster.etcd.members', 'cluster.nodes'];
+/** Made as small as it may be. Every other setting is best left as the document has it: with a node less, pods lack room. */
+const SIZES = ['cluster.etcd.members'];
 
 /** Fewer deeds, fewer machines, fewer settings, earlier; `isEarlier` = it is simpler only if its instant comes sooner. */
 function* simplerThan(trial: Trial, search: Search): Generator<{ plan: Plan; isEarlier?: true }> {

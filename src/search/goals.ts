@@ -47,23 +47,24 @@ const ETCD: Ground = {
   budget: 2_000,
 };
 
-const WEB = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  metadata: { name: 'web' },
-  spec: {
-    replicas: 3,
-    selector: { matchLabels: { app: 'web' } },
-    template: {
-      metadata: { labels: { app: 'web' } },
-      spec: { containers: [{ name: 'web', image: 'web:1', resources: { requests: { cpu: 2 } } }] },
+function web(replicas: number, cpu: number, namespace = 'default'): Written {
+  const labels = { app: 'web' };
+  const containers = [{ name: 'web', image: 'web:1', resources: { requests: { cpu } } }];
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web', namespace },
+    spec: {
+      replicas,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers } },
     },
-  },
-};
+  };
+}
 
 const KUBERNETES: Ground = {
   name: 'kubernetes',
-  document: { until: '60s', cluster: { nodes: 3, etcd: { members: 1 } }, objects: [WEB] },
+  document: { until: '60s', cluster: { nodes: 3, etcd: { members: 1 } }, objects: [web(3, 2)] },
   settings: { 'cluster.nodes': [2, 3] },
   kinds: KINDS,
   expedition: 20,
@@ -75,7 +76,11 @@ function scaledTo(replicas: number): Written {
   return { ...KUBERNETES.document, timeline };
 }
 
-export function groundOf({ kube }: Pick<ClusterSpec, 'kube'>): Ground {
+/** Its runs have a hundred times as many events. */
+const LABORATORY: Ground = { ...ETCD, settings: {}, expedition: 10, budget: 40 };
+
+export function groundOf({ kube, lab }: Pick<ClusterSpec, 'kube' | 'lab'>): Ground {
+  if (lab !== null) return LABORATORY;
   return kube === null ? ETCD : KUBERNETES;
 }
 
@@ -207,6 +212,8 @@ export const READY: readonly Ready[] = [
     lasts: '10m',
     document: {
       ...KUBERNETES.document,
+      // One node is spare.
+      objects: [web(2, 3)],
       timeline: [{ at: '30s', do: 'setImage', object: 'deployment/web', image: 'web:2' }],
     },
     // With a controller that is dead for good nothing ever ends, which surprises nobody.
@@ -226,7 +233,7 @@ export const READY: readonly Ready[] = [
       ...KUBERNETES.document,
       objects: [
         { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
-        { ...WEB, metadata: { name: 'web', namespace: 'shop' } },
+        web(3, 2, 'shop'),
       ],
       timeline: [{ at: '30s', do: 'delete', object: 'namespace/shop' }],
     },
@@ -341,18 +348,31 @@ function eventPart(text: string, type: string, words: readonly string[]): Part {
   return { text, probe: loosely(probe), event: type };
 }
 
-/** Its memory says that the path has led somewhere. */
+/** Microseconds between two readings in a laboratory, whose outcome takes long to make. */
+const SAMPLED = 500_000;
+
+/** When a path was read last, and whether it has ever led somewhere. */
+export interface Read {
+  readonly at: Micros;
+  readonly hasLed: boolean;
+}
+
 function comparing(path: string, sign: string, wanted: string | number | boolean): Probe<never> {
   if (/[<>]/.test(sign) && typeof wanted !== 'number')
     throw new AskError(`${path} cannot be ${sign} "${wanted}"`, 'write a number, or use = or ~');
   const readers = new WeakMap<object, PathReader>();
-  return loosely<true>((before, event, world, watched) => {
+  return loosely<Read>((before, event, world, watched) => {
     const reader = readers.get(watched) ?? readerOf(path, watched);
     readers.set(watched, reader);
     if (!reader.isChangedBy(event)) return before;
+    const isFresh =
+      Math.floor(event.at / SAMPLED) === Math.floor((before.memory?.at ?? -1) / SAMPLED);
+    if (watched.cluster.lab !== null && isFresh) return before;
     const value = reader.read(world, event.at);
-    if (value === undefined) return { ...before, near: 0 };
-    const off = Number(value) - Number(wanted);
+    const leads = value !== undefined && typeof value !== 'object';
+    const memory = { at: event.at, hasLed: leads || before.memory?.hasLed === true };
+    if (!leads) return { near: 0, memory };
+    const off = Number(value === '' ? Number.NaN : value) - Number(wanted);
     const isSame = String(value) === String(wanted);
     const holds = {
       '>=': off >= 0,
@@ -363,6 +383,8 @@ function comparing(path: string, sign: string, wanted: string | number | boolean
       '!=': !isSame,
       '~': String(value).includes(String(wanted)),
     }[sign];
-    return { near: holds ? 1 : Number.isNaN(off) ? 0 : 1 / (2 + Math.abs(off)), memory: true };
+    if (!holds) return { near: Number.isNaN(off) ? 0 : 1 / (2 + Math.abs(off)), memory };
+    const is = String(value).slice(0, 200);
+    return { near: 1, says: { en: `${path} is ${is}`, ko: `${path} = ${is}` }, memory };
   });
 }

@@ -14,6 +14,7 @@ interface Cast {
   /** Members of etcd, or nodes of a laboratory. */
   readonly voters: readonly string[];
   readonly machines: readonly string[];
+  readonly hasKube: boolean;
   readonly objects: <O extends KubeObject>(resource: string) => readonly O[];
 }
 
@@ -34,7 +35,7 @@ const each = (names: readonly string[], entry: (name: string) => Written) =>
 const nodesOf = ({ objects }: Cast) => objects('nodes').map(({ metadata }) => metadata.name);
 
 /** Nodes, where there are any: with the control plane gone for good, everything stands still and surprises nobody. */
-const victims = (cast: Cast) => (nodesOf(cast).length > 0 ? nodesOf(cast) : cast.voters);
+const victims = (cast: Cast) => (cast.hasKube ? nodesOf(cast) : cast.voters);
 
 function toDeployments(entry: (one: Deployment) => Written): Mischief['ways'] {
   return ({ objects }) =>
@@ -185,7 +186,7 @@ export function entryOf(
     const outcome: Partial<Pick<ObjectOutcome, 'objects'>> = outcomeOf(world, watched);
     return Object.values(outcome.objects?.[resource] ?? {}) as O[];
   };
-  const ways = mischief.ways({ voters, machines, objects });
+  const ways = mischief.ways({ voters, machines, objects, hasKube: watched.cluster.kube !== null });
   const first = Math.max(
     0,
     ways.findIndex(([whom]) => whom === actor),

@@ -1,4 +1,3 @@
-import type { ObjectOutcome } from '../components/apiserver/objectOutcome';
 import type { ClusterWorld, Watched } from '../components/contract';
 import { membersIn } from '../components/etcd/members';
 import { labelOfEntry } from '../components/etcd/observe';
@@ -7,12 +6,15 @@ import type { RaftWitness } from '../components/etcd/raft/invariants';
 import { isUpToDate, lastIndex, lastTerm, termAt } from '../components/etcd/raft/log';
 import type { RaftLog } from '../components/etcd/raft/types';
 import type { MemberState } from '../components/etcd/types';
+import type { KubeletState } from '../components/kubelet/types';
 import { isCutBetween } from '../components/network/sim/state';
 import { allocatableOf, requestsOf } from '../components/scheduler/sim/podRequests';
 import type { Micros, SimEvent } from '../kernel/types';
 import { keyOf } from '../kube/api';
+import { selects } from '../kube/labelSelectors';
 import type { Deployment, KubeObject, Node, Pod } from '../kube/types';
 import { outcomeOf } from '../scenario/outcome';
+import type { Bilingual } from '../scenario/types';
 
 /** What is looked for, as functions of a run's events. They keep nothing, so that a run can go on from any instant. */
 
@@ -21,6 +23,8 @@ export interface Reading<M = unknown> {
   readonly near: number;
   /** Of what it holds, as a link selects it: `pod/default/web-1`; absent = of the event. */
   readonly about?: string;
+  /** What is so, in a sentence; only where it holds. */
+  readonly says?: Bilingual;
   /** What the probe is given with the next event. */
   readonly memory?: M;
 }
@@ -108,7 +112,14 @@ function peril(world: ClusterWorld, promised: Promised | undefined): number {
 
 export const brokenPromise: Probe = (before, event, world) => {
   const { violations, committed } = world.witness as RaftWitness;
-  if (violations.length > 0) return { near: 1 };
+  const [broken] = violations;
+  if (broken !== undefined) {
+    const { invariant, message } = broken;
+    return {
+      near: 1,
+      says: { en: `${message} (${invariant})`, ko: `${invariant} 위반: ${message}` },
+    };
+  }
   if (!movesRaft(event)) return before;
   const newest = committed.last ?? undefined;
   return { near: peril(world, newest && { index: committed.length, term: newest.term }) };
@@ -116,12 +127,17 @@ export const brokenPromise: Probe = (before, event, world) => {
 
 export const twoLeaders: Probe = (before, event, world) => {
   if (!movesRaft(event)) return before;
-  const roles = membersIn(world).flatMap(({ status, raft }) =>
-    status === 'running' ? raft.role : [],
+  const running = membersIn(world).flatMap(({ status, raft }) =>
+    status === 'running' ? raft : [],
   );
-  const leaders = roles.filter((role) => role === 'leader').length;
-  const standing = roles.filter((role) => role !== 'follower').length;
-  return { near: leaders > 1 ? 1 : leaders === 1 && standing > 1 ? 0.5 : 0 };
+  const [one, other] = running.filter(({ role }) => role === 'leader');
+  const standing = running.filter(({ role }) => role !== 'follower').length;
+  if (one === undefined || other === undefined) return { near: one && standing > 1 ? 0.5 : 0 };
+  const says = {
+    en: `${one.id} leads term ${one.term}, and ${other.id} term ${other.term}`,
+    ko: `${one.id}: 임기 ${one.term}의 리더, ${other.id}: 임기 ${other.term}의 리더`,
+  };
+  return { near: 1, says };
 };
 
 /** An "ok" that one of the steady clients has heard, and the entry that it stands for; index 0 = the key is not there. */
@@ -129,6 +145,8 @@ interface Heard extends Promised {
   readonly at: Micros;
   readonly sentAt: Micros;
   readonly isRead: boolean;
+  /** `count=3`; `count=` = it has read nothing. */
+  readonly written: string;
 }
 
 function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
@@ -142,7 +160,14 @@ function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
     .findLast((one) => labelOfEntry(one) === written);
   // What has gone into a snapshot has no place by which it could be judged.
   if (entry === undefined && (!isRead || /^\d+$/.test(String(text)))) return null;
-  return { at, sentAt: Number(sentAt), isRead, index: entry?.index ?? 0, term: entry?.term ?? 0 };
+  return {
+    at,
+    sentAt: Number(sentAt),
+    isRead,
+    written,
+    index: entry?.index ?? 0,
+    term: entry?.term ?? 0,
+  };
 }
 
 export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
@@ -150,9 +175,16 @@ export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
   if (heard === null && !movesRaft(event)) return before;
   const memory = [...(before.memory ?? []), ...(heard?.isRead === false ? [heard] : [])];
   const members = membersIn(world);
-  const isGone = memory.some(({ index, term }) =>
+  const gone = memory.find(({ index, term }) =>
     members.some(({ raft }) => raft.commit >= index && (termAt(raft.log, index) ?? term) !== term),
   );
+  if (gone !== undefined) {
+    const says = {
+      en: `${gone.written} had its “ok”, and now something else is committed in its place, at index ${gone.index}`,
+      ko: `${gone.written} 쓰기는 “ok”를 받았는데, 그 자리(인덱스 ${gone.index})에 다른 것이 커밋됐어요`,
+    };
+    return { near: 1, says, memory };
+  }
   // A leader that is deposed may lack it without harm.
   const newest = members.find(
     ({ raft }) => raft.role === 'leader' && members.every((other) => other.raft.term <= raft.term),
@@ -160,7 +192,7 @@ export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
   const isAtStake = memory.some(
     ({ index, term }) => newest && index > newest.snapshot.index && termAt(newest, index) !== term,
   );
-  return { near: isGone ? 1 : isAtStake ? 0.95 : peril(world, memory.at(-1)), memory };
+  return { near: isAtStake ? 0.95 : peril(world, memory.at(-1)), memory };
 };
 
 export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) => {
@@ -169,43 +201,66 @@ export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) =>
   const known = before.memory ?? [];
   const memory = [...known, heard];
   // Somebody had heard of a newer value before this read was sent.
-  if (heard.isRead && known.some(({ at, index }) => at < heard.sentAt && index > heard.index))
-    return { near: 1, memory };
+  const newer = known.findLast(({ at, index }) => at < heard.sentAt && index > heard.index);
+  if (heard.isRead && newer !== undefined) {
+    const [en, ko] = heard.index === 0 ? ['nothing', '값 없음'] : [heard.written, heard.written];
+    const says = {
+      en: `a read returns ${en}, though a client had heard of ${newer.written} before it was sent`,
+      ko: `읽기 결과: ${ko}. 그 전에 이미 ${newer.written} 값을 들은 클라이언트가 있어요`,
+    };
+    return { near: 1, says, memory };
+  }
   const isBehind = membersIn(world).some(({ raft }) => lastIndex(raft.log) < heard.index);
   return { near: isBehind ? 0.5 : 0, memory };
 };
 
-/** Holds from each "ok" on, and is about another one with the next. */
-export const noWrite: Probe<number> = (before, event) =>
-  event.notes.some(
-    ({ reason, about, data }) =>
-      reason === 'answer' && about === STEADY.writer && data.outcome === 'ok',
-  )
-    ? { near: 1, about: `event/${event.id}` }
-    : before;
+/** Holds from the writer's first request on, and is about another event with each "ok". */
+export const noWrite: Probe = (before, { id, kind, to, notes }) => {
+  if (to !== `client/${STEADY.writer}`) return before;
+  const isOk = notes.some(({ reason, data }) => reason === 'answer' && data.outcome === 'ok');
+  if (!isOk && (before.near === 1 || kind !== 'timer')) return before;
+  const says = {
+    en: 'the writer has heard no “ok” for so long',
+    ko: '쓰는 쪽이 그동안 “ok”를 듣지 못했어요',
+  };
+  return { near: 1, about: `event/${id}`, says };
+};
 
 interface Objects {
   readonly all: <O extends KubeObject>(resource: string) => readonly O[];
-  /** Pods of which a container really runs, by their labels: `app=web`. */
-  readonly running: () => Readonly<Record<string, number>>;
+  /** Pods of which a container really runs, whatever the API server says of them. */
+  readonly running: () => readonly Pod[];
 }
 
 /** A probe of Kubernetes' objects as they stand in etcd; it is asked when something has been applied there. */
 function ofObjects<M>(read: (objects: Objects, before: M | undefined) => Reading<M>): Probe<M> {
   return (before, { at, notes }, world, watched) => {
     if (!notes.some(({ reason }) => reason === 'commit')) return before;
-    // A cluster with Kubernetes has these parts of an outcome.
-    const outcome = outcomeOf(world, watched, at) as unknown as ObjectOutcome & {
-      readonly reallyRunning: { readonly labels: Readonly<Record<string, number>> };
-    };
-    const all = <O>(resource: string) => Object.values(outcome.objects[resource] ?? {}) as O[];
-    return read({ all, running: () => outcome.reallyRunning.labels }, before.memory);
+    const { objects } = outcomeOf(world, watched, at);
+    const all = <O>(resource: string) => Object.values(objects?.[resource] ?? {}) as O[];
+    const running = () =>
+      world.entities.under('kubelet/').flatMap(({ state }) => {
+        // Entities of this kind hold kubelets.
+        const { machine, workers } = state as KubeletState;
+        return [...machine.pods.values()]
+          .filter(
+            ({ containers }) =>
+              machine.offSince === null && containers.some(({ end }) => !end || end.at > at),
+          )
+          .flatMap(({ uid }) => workers.get(uid)?.pod ?? []);
+      });
+    return read({ all, running }, before.memory);
   };
 }
 
-function holdsOf(object: KubeObject | undefined, otherwise = 0): Reading<never> {
-  if (object === undefined) return { near: otherwise };
-  return { near: 1, about: `${object.kind.toLowerCase()}/${keyOf(object)}` };
+/** `says` is given the object's name. */
+function holdsOf(
+  object: KubeObject | undefined,
+  says: (name: string) => Bilingual,
+): Reading<never> {
+  if (object === undefined) return { near: 0 };
+  const about = `${object.kind.toLowerCase()}/${keyOf(object)}`;
+  return { near: 1, about, says: says(object.metadata.name) };
 }
 
 export const pendingWithRoom = ofObjects(({ all }) => {
@@ -227,20 +282,30 @@ export const pendingWithRoom = ofObjects(({ all }) => {
   const waiting = pods.filter(
     ({ spec, metadata }) => !spec.nodeName && !metadata.deletionTimestamp,
   );
-  const found = waiting.find((pod) => all<Node>('nodes').some((node) => hasRoom(node, pod)));
-  return holdsOf(found, waiting.length > 0 ? 0.5 : 0);
+  const roomFor = (pod: Pod) =>
+    all<Node>('nodes').find((node) => hasRoom(node, pod))?.metadata.name;
+  const found = waiting.find(roomFor);
+  if (found === undefined) return { near: waiting.length > 0 ? 0.5 : 0 };
+  return holdsOf(found, (name) => ({
+    en: `${name} is still Pending, though its requests would fit on ${roomFor(found)}`,
+    ko: `${name} 파드는 ${roomFor(found)} 노드에 들어갈 수 있는데도 아직 Pending이에요`,
+  }));
 });
 
 export const tooManyPods = ofObjects(({ all, running }) => {
-  const counts = running();
+  const pods = running();
+  const runningOf = ({ spec, metadata: { namespace } }: Deployment) =>
+    pods.filter(
+      ({ metadata }) =>
+        metadata.namespace === namespace && selects(spec.selector, metadata.labels ?? {}),
+    ).length;
   const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
-  return holdsOf(
-    owners.find(({ spec }) => {
-      const labels = Object.entries(spec.selector.matchLabels ?? {});
-      const own = labels.map((pair) => counts[pair.join('=')] ?? 0);
-      return own.length > 0 && Math.min(...own) > spec.replicas;
-    }),
-  );
+  const found = owners.find((one) => runningOf(one) > one.spec.replicas);
+  const [runs, asked] = [found && runningOf(found), found?.spec.replicas];
+  return holdsOf(found, (name) => ({
+    en: `${runs} pods of ${name} really run, and it asks for ${asked}`,
+    ko: `${name}의 파드가 실제로 ${runs}개 도는데, 요청한 것은 ${asked}개예요`,
+  }));
 });
 
 /** Remembers the template with which each Deployment was complete last: scaling alone is no rollout. */
@@ -258,9 +323,21 @@ export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, 
     if (isComplete) memory[keyOf(one)] = template;
     return (memory[keyOf(one)] ?? template) !== template;
   });
-  return { ...holdsOf(rolling[0]), memory };
+  const { status, spec } = rolling[0] ?? {};
+  const [updated, waiting] = [status?.updatedReplicas ?? 0, status?.unavailableReplicas ?? 0];
+  const says = (name: string) => ({
+    en: `${name} is still being updated: ${updated} new of ${spec?.replicas} pods, ${waiting} not available`,
+    ko: `${name} 업데이트가 아직 끝나지 않았어요: 파드 ${spec?.replicas}개 중 새것 ${updated}개, 못 쓰는 것 ${waiting}개`,
+  });
+  return { ...holdsOf(rolling[0], says), memory };
 });
 
 export const terminating = ofObjects(({ all }) =>
-  holdsOf(all('namespaces').find(({ metadata }) => metadata.deletionTimestamp !== undefined)),
+  holdsOf(
+    all('namespaces').find(({ metadata }) => metadata.deletionTimestamp !== undefined),
+    (name) => ({
+      en: `${name} is still Terminating`,
+      ko: `${name} 네임스페이스가 아직 Terminating이에요`,
+    }),
+  ),
 );

@@ -6,8 +6,8 @@ import { ModelError, step } from '../kernel/step';
 import type { Micros, SimEvent } from '../kernel/types';
 import { alsoDoing, compile } from '../scenario/compile';
 import { action } from '../scenario/schema';
-import type { Scenario } from '../scenario/types';
-import type { Goal, Written } from './goals';
+import type { Bilingual, Scenario } from '../scenario/types';
+import type { Goal, Read, Written } from './goals';
 import { entryOf, type Mischief, turnOf } from './mischief';
 import type { Reading } from './probes';
 
@@ -41,8 +41,10 @@ interface State {
   readonly counts: Readonly<Record<string, number>>;
   readonly done: readonly Done[];
   readonly readings: readonly Reading<never>[];
-  /** Since when all parts hold, and of what; null = they do not. */
-  readonly held: { readonly since: Micros; readonly about: string } | null;
+  /** Since when all parts hold, of what, and with which event that began; null = they do not. */
+  readonly held: { readonly since: Micros; readonly about: string; readonly began: number } | null;
+  /** It has not held at some time: what is so from the start, such as that no pod is ready, is no find. */
+  readonly isArmed: boolean;
   /** The nearest that it has been so far. */
   readonly peak: Peak;
 }
@@ -62,6 +64,8 @@ export interface Peak {
   readonly until: Micros;
   /** As a link selects it. */
   readonly about: string;
+  /** What the parts that hold say of it. */
+  readonly says: readonly Bilingual[];
 }
 
 export interface Turn {
@@ -105,7 +109,9 @@ export function play(
     const end = Math.max(scenario.until, Math.min(peak.at, scenario.until) + scenario.until / 2);
     const isBegun = held !== null && held.since <= end;
     const next = attempt(() => step(system, world, isBegun ? Number.POSITIVE_INFINITY : end));
-    if (next === null) break;
+    // Where nothing happens any more, what holds does so for good.
+    if (next === null && isBegun) state = { ...state, peak: peakOf(1, state, goal) };
+    if (next === null || next === 'failed') break;
     state = judged(state, next[0], next[1], goal, watched);
     const clocks = counts.clock ?? 0;
     const isDue = clocks < CLOCKS && next[1].at >= (clocks * scenario.until) / CLOCKS;
@@ -120,16 +126,16 @@ export function play(
   }
   const { peak, readings, world } = state;
   const done = state.done.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
-  const read = readings.flatMap(({ memory }, i) => (memory === undefined ? [] : i));
+  const read = readings.flatMap(({ memory }, i) => ((memory as Read | undefined)?.hasLed ? i : []));
   return { plan, peak, done, turns, read };
 }
 
 /** A process whose log has been broken may trip one of Raft's assertions: the run ends there, as on the page. */
-function attempt<T>(run: () => T): T | null {
+function attempt<T>(run: () => T): T | 'failed' {
   try {
     return run();
   } catch (error) {
-    if (error instanceof ModelError) return null;
+    if (error instanceof ModelError) return 'failed';
     throw error;
   }
 }
@@ -141,7 +147,8 @@ function startOf(scenario: Scenario, { parts: sought }: Goal, parts: Parts): Sta
     done: [],
     readings: sought.map(() => ({ near: 0 })),
     held: null,
-    peak: { near: 0, at: 0, step: 0, until: 0, about: '' },
+    isArmed: false,
+    peak: { near: 0, at: 0, step: 0, until: 0, about: '', says: [] },
   };
 }
 
@@ -185,19 +192,26 @@ function judged(state: State, world: ClusterWorld, event: SimEvent, goal: Goal, 
   const readings = goal.parts.map(({ probe }, i) =>
     probe(state.readings[i] ?? { near: 0 }, event, world, watched),
   );
-  const all = readings.reduce((sum, { near }) => sum + near, 0) / readings.length;
-  const about = readings.find((one) => one.about !== undefined)?.about ?? '';
-  const held =
-    all < 1 ? null : state.held?.about === about ? state.held : { since: event.at, about };
+  const mean = readings.reduce((sum, { near }) => sum + near, 0) / readings.length;
+  const isArmed = state.isArmed || (mean < 1 && event.at > 0);
+  const all = isArmed ? mean : 0;
+  const about = readings.map((one) => one.about).join();
+  const begun = { since: event.at, about, began: event.id };
+  const held = all < 1 ? null : state.held?.about === about ? state.held : begun;
   // In quarters: what holds for an instant longer in passing is no nearer.
   const quarters = held === null ? 0 : Math.floor((4 * (event.at - held.since)) / goal.lasts);
-  const lasted = Math.min(1, quarters / 4);
-  const near = goal.lasts === 0 ? all : (all + lasted) / 2;
-  let { peak } = state;
-  if (near > peak.near) {
-    const { at, id } = event;
-    peak = { near, at, step: id + 1, until: at, about: about || `event/${id}` };
-  } else if (near === peak.near && peak.until >= state.world.at)
-    peak = { ...peak, until: event.at };
-  return { ...state, world, readings, held, peak };
+  const near = goal.lasts === 0 ? all : (all + Math.min(1, quarters / 4)) / 2;
+  const { peak } = state;
+  const next = { ...state, world, readings, held, isArmed };
+  if (near > peak.near) next.peak = peakOf(near, next, goal);
+  else if (near === peak.near && peak.until >= state.world.at)
+    next.peak = { ...peak, until: event.at };
+  return next;
+}
+
+/** Of what has lasted, the event with which it began says more than whichever comes last. */
+function peakOf(near: number, { world: { at, step }, readings, held }: State, goal: Goal): Peak {
+  const event = goal.lasts > 0 && held !== null ? held.began : step - 1;
+  const about = readings.find((one) => one.about !== undefined)?.about ?? `event/${event}`;
+  return { near, at, step, until: at, about, says: readings.flatMap(({ says }) => says ?? []) };
 }

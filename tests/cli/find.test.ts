@@ -125,8 +125,8 @@ describe('npm run find', () => {
     const near = await run(findHere, ['etcd.term >= 99', '--budget', '3']);
     expect([near.status, near.stderr]).toEqual([0, '']);
     expect(near.stdout).toMatch(/^None in 3 runs; here is the nearest one:.*#\/x\/.*no proof/s);
-    const blind = await run(findHere, ['etcd.trem >= 2', '--budget', '2']);
-    expect(blind.stdout).toContain('none came near.\nThe path etcd.trem led nowhere');
+    const blind = await run(findHere, ['etcd.members.e9.term >= 2', '--budget', '2']);
+    expect(blind.stdout).toContain('none came near.\nThe path etcd.members.e9.term led nowhere');
     const idle = await run(findHere, ['two-leaders', '--budget', '1', '--shard', '1/2', '--json']);
     expect(linesOf(idle.stdout)).toMatchObject([{ kind: 'shard', runs: 0, nearest: null }]);
   });

@@ -119,9 +119,41 @@ describe('a search', () => {
     expect(best.deeds.map(({ action }) => action.do)).toEqual(['crash']);
   });
 
+  it('does not take for a find what is so from the start', async () => {
+    const { best } = await first({ goal: 'etcd.leaderCount = 0', budget: 40 });
+    expect(best.deeds).toHaveLength(1);
+    expect(lookUp(best.document, 'metadata.summary.en')).toMatch(
+      / s: .*\n.* s: etcd.leaderCount is 0$/,
+    );
+  });
+
+  const dead = (at: string, ...targets: string[]) => ({
+    until: '10s',
+    timeline: targets.map((target) => ({ at, do: 'crash', target })),
+  });
+  it.each<[string, Written, boolean]>([
+    ['no-write', dead('1ms', 'e1', 'e2'), true],
+    ['etcd.leaderCount = 0 for 5s', dead('3s', 'e1', 'e2', 'e3'), true],
+    ['etcd.leader < 1', dead('3s', 'e1', 'e2'), false],
+    ['etcd.term > 0 and no-write for 3s', dead('1s'), false],
+  ])('judges a run that is left alone: %s', async (goal, document, isFound) => {
+    expect((await first({ goal, document, budget: 1 })).best.near === 1).toBe(isFound);
+  });
+
+  it.runIf(IS_FULL)('counts no pods of another namespace', async () => {
+    const { document } = searchOf({ goal: 'stuck-namespace' });
+    const [namespace, web] = document.objects as readonly Written[];
+    const objects = [namespace, web, { ...web, metadata: { name: 'web' } }];
+    const two = { ...document, objects, timeline: [] };
+    expect((await first({ goal: 'too-many-pods', document: two, budget: 1 })).best.near).toBe(0);
+  });
+
   it('says which path has led nowhere', async () => {
-    const { blind } = await first({ goal: 'etcd.terms > 3 and etcd.term > 0', budget: 2 });
-    expect(blind).toEqual(['etcd.terms']);
+    const { blind } = await first({
+      goal: 'etcd.members.e9.term > 3 and etcd.term > 0',
+      budget: 2,
+    });
+    expect(blind).toEqual(['etcd.members.e9.term']);
   });
 
   it.each<[Ask, RegExp]>([
@@ -130,6 +162,8 @@ describe('a search', () => {
     [{ goal: 'no-write for 3' }, /no duration/],
     [{ goal: 'etcd.term > many' }, /write a number/],
     [{ goal: 'ectd.term > 3' }, /begins with "ectd".*etcd/],
+    [{ goal: 'etcd.leadercount = 0' }, /did you mean "leaderCount"/],
+    [{ goal: 'etcd.members != 3' }, /no single value.*e1/],
     [{ goal: 'event rol' }, /no event "rol".*role/],
     [{ goal: 'moment cut' }, /no moment "cut"/],
     [{ goal: 'stuck-rollout', document: {} }, /cluster with kubernetes/],
@@ -139,13 +173,17 @@ describe('a search', () => {
     await expect(first(wrong)).rejects.toThrow(said);
   });
 
-  it('can be asked what each lesson asks at its end', () => {
+  it('can be asked what each lesson asks at its end', LONG, async () => {
     const asking = shippedIds().flatMap((id) => {
       const text = readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
       return text.includes('\n  find:') ? parse(text).closing.find : [];
     });
     expect(asking.length).toBeGreaterThan(2);
-    for (const ask of asking) expect(searchOf(ask).goal.ready).toHaveLength(1);
+    for (const ask of asking) {
+      expect(searchOf(ask).goal.ready).toHaveLength(1);
+      // Who is asked in a plain cluster has been promised a find.
+      if (IS_FULL && !ask.here) expect((await first(ask)).best.near, ask.goal).toBe(1);
+    }
   });
 
   it('reads a label within a path', () => {

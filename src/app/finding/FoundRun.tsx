@@ -1,7 +1,7 @@
 import { type MouseEvent, type ReactNode, useMemo } from 'react';
 import { tellAction } from '../../components/list';
 import { formatLink } from '../../link/link';
-import { linkOfShown, RULES, type Shown } from '../../search/expedition';
+import { linkOfShown, RULES, type Shown, summarised } from '../../search/expedition';
 import type { Written } from '../../search/goals';
 import { changeView } from '../../store/store';
 import type { Lang } from '../../store/view';
@@ -26,7 +26,10 @@ export function FoundRun({ shown, ground, children }: Props) {
   const { store, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
-  const link = useMemo(() => linkOfShown(described(shown, ground)), [shown, ground]);
+  const link = useMemo(
+    () => linkOfShown(summarised(shown, (said) => circumstances(shown, ground, said))),
+    [shown, ground],
+  );
   const url = useUrl(link);
   const [copying, copy] = useCopy();
   const { deeds } = shown;
@@ -61,7 +64,7 @@ export function FoundRun({ shown, ground, children }: Props) {
         ))}
         <li>
           <span className="mono">{printTime(shown.at)}</span>{' '}
-          <b>{shown.near === 1 ? words.instant : words.nearestInstant}</b>
+          <b>{shown.says?.[lang] ?? words.nearestInstant}</b>
         </li>
       </ol>
       <p className="find-buttons">
@@ -89,28 +92,6 @@ function circumstances({ document, deeds, settings }: Shown, ground: Written, la
     ...off.map((rule) => `${words.without} ${acting[lang].rule[rule]}`),
     [...others, words.seed(String(document.seed)), ...(hasOwn ? [words.besides] : [])].join(' · '),
   ];
-}
-
-/** Characters of a document's text, at the most. */
-const LONGEST = 2_000;
-
-/** Whoever opens its link reads there what was done. */
-function described(shown: Shown, ground: Written): Shown {
-  const metadata = Object(shown.document.metadata);
-  const both = (say: (lang: Lang) => string) => ({
-    en: say('en').slice(0, LONGEST),
-    ko: say('ko').slice(0, LONGEST),
-  });
-  const summary = both((lang) =>
-    [
-      `${metadata.title[lang]}.`,
-      ...circumstances(shown, ground, lang),
-      ...shown.deeds.map(({ at, action }) => `${printTime(at)}: ${tellAction(action, lang)}`),
-    ]
-      .join(' · ')
-      .replaceAll('. · ', '. '),
-  );
-  return { ...shown, document: { ...shown.document, metadata: { ...metadata, summary } } };
 }
 
 function valueWords(value: unknown, lang: Lang): string {

@@ -110,8 +110,8 @@ function NoLesson() {
     );
   return (
     <div className="sentences">
-      {summary !== null && <p lang={lang}>{summary[lang]}</p>}
-      {summary !== null && other !== null && <p lang={other}>{summary[other]}</p>}
+      {summary !== null && <Lines lang={lang} text={summary[lang]} />}
+      {summary !== null && other !== null && <Lines lang={other} text={summary[other]} />}
       <p className="look">{say(free ? 'narration.free' : 'narration.none')}</p>
     </div>
   );
@@ -149,5 +149,14 @@ function StepDots({ index, total }: { index: number; total: number }) {
       </ol>
       <span>{say('narration.step', { number: index + 1, total })}</span>
     </div>
+  );
+}
+
+/** A run that was found has a line for each deed. */
+function Lines({ lang, text }: { readonly lang: string; readonly text: string }) {
+  return (
+    <p lang={lang} className={text.includes('\n') ? 'lines' : undefined}>
+      {text}
+    </p>
   );
 }

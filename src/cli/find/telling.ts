@@ -58,9 +58,9 @@ export function inWords(search: Search, { base, shard, shards }: Options): Telle
   const seconds = (at: number) => `${(at / 1_000_000).toFixed(3)} s`;
   const plain = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
   async function told(shown: Shown): Promise<string> {
-    const { at, near, about, settings, document } = shown;
+    const { at, says, about, settings, document } = shown;
     const given = Object.entries(settings).map(([path, value]) => `${path}: ${plain(value)}`);
-    const there = near === 1 ? what : 'here it comes nearest';
+    const there = says === null ? 'here it comes nearest' : `${what}: ${says.en}`;
     // The number of an event says nothing here; the link selects it.
     const where = /^(event\/|$)/.test(about) ? '' : ` (${about})`;
     const lines = [
