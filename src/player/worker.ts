@@ -79,6 +79,7 @@ async function fetchAhead(): Promise<void> {
     import('./completion'),
     import('./lessonDoubts'),
     import('./scouting'),
+    import('./supposing'),
     import('../components/kubectl/cli/rehearsal'),
     import('../components/scheduler/board'),
     import('../components/scheduler/sim/cel'),

@@ -90,7 +90,10 @@ describe("a window's address", () => {
     expect(examples).toHaveLength(7);
     for (const [, query] of examples)
       expect(opened(`#/s/a?${query}&step=2`)).toEqual({
-        role: expect.stringMatching(/embed|speaker|mirror|follower/),
+        // A plan makes no window another one.
+        role: query?.startsWith('plan=')
+          ? undefined
+          : expect.stringMatching(/embed|speaker|mirror|follower/),
         search: `?${query}`,
         hash: '#/s/a?step=2',
       });

@@ -183,6 +183,6 @@ test("Share gives an untouched lesson's own page", async ({ page, baseURL }) => 
   await page.getByText('More', { exact: true }).click();
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
-    `${baseURL}/s/minority-leader/?step=2`,
+    `${baseURL}/s/minority-leader/?n=2`,
   );
 });
