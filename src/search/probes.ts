@@ -324,10 +324,11 @@ export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, 
     return (memory[keyOf(one)] ?? template) !== template;
   });
   const { status, spec } = rolling[0] ?? {};
-  const [updated, waiting] = [status?.updatedReplicas ?? 0, status?.unavailableReplicas ?? 0];
+  const ready = status?.readyReplicas ?? 0;
+  const waiting = (status?.replicas ?? 0) - ready;
   const says = (name: string) => ({
-    en: `${name} is still being updated: ${updated} new of ${spec?.replicas} pods, ${waiting} not available`,
-    ko: `${name} 업데이트가 아직 끝나지 않았어요: 파드 ${spec?.replicas}개 중 새것 ${updated}개, 못 쓰는 것 ${waiting}개`,
+    en: `the update of ${name} has not ended: it wants ${spec?.replicas} pods; ${ready} ready, ${waiting} waiting`,
+    ko: `${name} 업데이트가 끝나지 않았어요: 원하는 파드 ${spec?.replicas}개, 준비됨 ${ready}개, 대기 중 ${waiting}개`,
   });
   return { ...holdsOf(rolling[0], says), memory };
 });

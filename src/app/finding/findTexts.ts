@@ -103,7 +103,7 @@ const en = {
   nearest: 'Here is the nearest one.',
   blind: (path: string) => `The path ${path} led nowhere in any of them: is it spelt right?`,
   seed: (seed: string) => `seed ${seed}`,
-  besides: 'beside what the scenario does itself',
+  besides: 'the scenario’s own steps happen too',
   noDeeds: 'Nothing has to be done to it.',
   nearestInstant: 'Here it comes nearest',
   open: 'Open at that instant',
