@@ -35,7 +35,7 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
   cap: benchCap,
   etcd: benchEtcd,
   link: benchLink,
-  find: async ({ names: [budget = '10000'] }) => (await import('./bench/find')).benchFind(budget),
+  find: async ({ names: [budget = '30000'] }) => (await import('./bench/find')).benchFind(budget),
   checker: benchChecker,
   memory: async (asked) => (await import('./bench/memory')).benchMemory(asked),
   // Loaded for itself: the others need neither Vite nor a browser.
