@@ -18,6 +18,7 @@ export default defineConfig({
   // A machine that others keep busy takes its time; what fails then is no fault.
   expect: { timeout: 15_000 },
   forbidOnly: true,
+  ...(process.env.ORRERY_FULL !== '1' && { grepInvert: /@full/ }),
   // On a page of its own, and told as flaky: a fault fails twice, a machine that stood still for a moment does not.
   retries: 1,
   snapshotPathTemplate: '{testDir}/reference/{arg}{ext}',

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { formatLink } from '../../src/link/link';
 import { BOARD } from '../support/boardScenario';
-import { expect, expectAccessible, open, snapshot, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, open, snapshot, test } from './support/test';
 
 const FULL = process.env.ORRERY_FULL === '1';
 
@@ -15,7 +15,7 @@ async function moveTo(page: Page, target: Locator): Promise<void> {
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 });
 }
 
-test('the board says why, by pointer and by keyboard', async ({ page }) => {
+test('the board says why, by pointer and by keyboard', FULL_RUN, async ({ page }) => {
   await openBoard(page, 'light');
   const why = page.locator('.ng-why');
   const button = (name: string) => page.locator('#stage').getByRole('button', { name });

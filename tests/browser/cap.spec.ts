@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import type { LaneView } from '../../src/components/laboratory/laneView';
 import type { SimEvent } from '../../src/kernel/types';
 import { shortLaboratory } from './support/links';
-import { expect, expectAccessible, inNode, open, SIZES, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, inNode, open, SIZES, test } from './support/test';
 
 const ID = 'cap-side-by-side';
 const CUT = 10;
@@ -114,39 +114,44 @@ test('the round-trip slider moves the measured point of etcd, and undo brings it
 /** Far machines and few requests: a run that is quick to compute anew. */
 const ELSE = 'pacelc-else';
 
-test('clients ask more often and for other reads, and the link says so', async ({
-  reloading: page,
-}) => {
-  await open(page, `#/s/${ELSE}?t=4s&free=1`);
-  const before = await lane(page, 'majority');
-  const offered = ({ rows }: LaneView) => rows.reduce((all, row) => all + row.offered, 0);
-  const p50 = ({ rows }: LaneView) => rows.find(({ f }) => f === 'read')?.p50 ?? Number.NaN;
-  await page.getByRole('combobox', { name: 'Reads in majority' }).selectOption('serializable');
-  await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute('data-busy', 'false');
-  await expect(page.locator('[data-lane="majority"] h3').first()).toHaveText(
-    'Strict reads → serializable',
-  );
-  const hashNow = () => new URL(page.url()).hash;
-  await expect.poll(hashNow).toMatch(/[?&]a=/);
-  const withReads = hashNow();
-  await page.getByRole('slider', { name: 'Clients' }).focus();
-  await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('[data-knob="clients"] output')).toHaveText('5, one op per 100 ms');
-  await expect(page.locator('[data-knob="clients"]')).toHaveAttribute('data-busy', 'false');
-  const after = await lane(page, 'majority');
-  expect(p50(after)).toBeLessThan(p50(before) / 2);
-  expect(offered(after) / offered(before)).toBeGreaterThan(1.9);
+test(
+  'clients ask more often and for other reads, and the link says so',
+  FULL_RUN,
+  async ({ reloading: page }) => {
+    await open(page, `#/s/${ELSE}?t=4s&free=1`);
+    const before = await lane(page, 'majority');
+    const offered = ({ rows }: LaneView) => rows.reduce((all, row) => all + row.offered, 0);
+    const p50 = ({ rows }: LaneView) => rows.find(({ f }) => f === 'read')?.p50 ?? Number.NaN;
+    await page.getByRole('combobox', { name: 'Reads in majority' }).selectOption('serializable');
+    await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute(
+      'data-busy',
+      'false',
+    );
+    await expect(page.locator('[data-lane="majority"] h3').first()).toHaveText(
+      'Strict reads → serializable',
+    );
+    const hashNow = () => new URL(page.url()).hash;
+    await expect.poll(hashNow).toMatch(/[?&]a=/);
+    const withReads = hashNow();
+    await page.getByRole('slider', { name: 'Clients' }).focus();
+    await page.keyboard.press('ArrowLeft');
+    await expect(page.locator('[data-knob="clients"] output')).toHaveText('5, one op per 100 ms');
+    await expect(page.locator('[data-knob="clients"]')).toHaveAttribute('data-busy', 'false');
+    const after = await lane(page, 'majority');
+    expect(p50(after)).toBeLessThan(p50(before) / 2);
+    expect(offered(after) / offered(before)).toBeGreaterThan(1.9);
 
-  // The link follows a moment later.
-  await expect.poll(hashNow).not.toBe(withReads);
-  const hash = hashNow();
-  await page.goto('about:blank');
-  await open(page, hash);
-  expect(await lane(page, 'majority')).toEqual(after);
-  await expect(page.getByRole('combobox', { name: 'Reads in majority' })).toHaveValue(
-    'serializable',
-  );
-});
+    // The link follows a moment later.
+    await expect.poll(hashNow).not.toBe(withReads);
+    const hash = hashNow();
+    await page.goto('about:blank');
+    await open(page, hash);
+    expect(await lane(page, 'majority')).toEqual(after);
+    await expect(page.getByRole('combobox', { name: 'Reads in majority' })).toHaveValue(
+      'serializable',
+    );
+  },
+);
 
 test('what was set from the beginning on is taken back step by step', async ({ page }) => {
   await open(page, `#/s/${ELSE}?t=4s&free=1`);

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
+  FULL_RUN,
   fingerprint,
   inNode,
   open,
@@ -35,34 +36,36 @@ async function statusFor(path: string): Promise<{ reason: string; message: strin
   return (answer.body as unknown as { body: { reason: string; message: string } }).body;
 }
 
-test('lines stay on one branch, outlast the document, and replay from the link', async ({
-  reloading: page,
-}) => {
-  await open(page, '#/s/playground?lang=en&t=55s');
-  await expect(page.locator('.dock-empty')).toContainText('No pods yet');
-  await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
-  await field(page).fill('kubectl get po w');
-  await field(page).press('Tab');
-  await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
-  await field(page).press('Enter');
-  await expect(outputs(page).last()).toContainText('Running');
-  await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
-  expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
+test(
+  'lines stay on one branch, outlast the document, and replay from the link',
+  FULL_RUN,
+  async ({ reloading: page }) => {
+    await open(page, '#/s/playground?lang=en&t=55s');
+    await expect(page.locator('.dock-empty')).toContainText('No pods yet');
+    await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
+    await field(page).fill('kubectl get po w');
+    await field(page).press('Tab');
+    await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
+    await field(page).press('Enter');
+    await expect(outputs(page).last()).toContainText('Running');
+    await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
+    expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
 
-  const { reason, message } = await statusFor('/api/v1/namespaces/default/pods/nope');
-  await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
+    const { reason, message } = await statusFor('/api/v1/namespaces/default/pods/nope');
+    await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
 
-  await expect(page).toHaveURL(/t=65\.\d+s/);
-  const before = [await fingerprint(page), await outputs(page).allTextContents()] as const;
-  await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
-  await page.reload();
-  await ready(page);
-  await expect(outputs(page)).toHaveText(before[1]);
-  expect(await fingerprint(page)).toBe(before[0]);
+    await expect(page).toHaveURL(/t=65\.\d+s/);
+    const before = [await fingerprint(page), await outputs(page).allTextContents()] as const;
+    await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
+    await page.reload();
+    await ready(page);
+    await expect(outputs(page)).toHaveText(before[1]);
+    expect(await fingerprint(page)).toBe(before[0]);
 
-  await page.locator('[data-changed]').nth(1).click();
-  await expect(outputs(page)).toHaveCount(2);
-});
+    await page.locator('[data-changed]').nth(1).click();
+    await expect(outputs(page)).toHaveCount(2);
+  },
+);
 
 test('a line waits for the one before, which so cannot tell of its success', async ({ page }) => {
   await open(page, '#/s/playground?lang=en');

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { parse } from 'yaml';
-import { expect, inNode, test } from './support/test';
+import { expect, FULL_RUN, inNode, lessonsByFigure, test } from './support/test';
 import type { TraceOf } from './support/traces';
 
 /**
@@ -57,12 +57,16 @@ async function seedsHere(document: unknown, bySeed: Record<string, string>) {
   );
 }
 
+/** Every figure stands for other components. */
+const DAILY = [...lessonsByFigure(), 'minority-leader', 'first-election'];
+
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
-  test(`${name}: Chromium's worker gives the traces of Node`, async () => {
+  const when = DAILY.includes(id) ? {} : FULL_RUN;
+  test(`${name}: Chromium's worker gives the traces of Node`, when, async () => {
     const seeds = await seedsHere(document(), bySeed);
     expect(seeds).not.toHaveLength(0);
     for (const [seed, hash] of seeds)

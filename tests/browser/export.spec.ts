@@ -5,6 +5,7 @@ import { FIGURES, PANELS } from '../../src/components/panels';
 import {
   expect,
   expectAccessible,
+  FULL_RUN,
   lessonsByFigure,
   open,
   ready,
@@ -81,22 +82,24 @@ async function expectFourFiles(page: Page): Promise<string> {
   return svg;
 }
 
-test('a step is the same SVG twice, and after a reload in another window', async ({
-  reloading: page,
-}) => {
-  await open(page, '#/s/minority-leader?step=5');
-  await files(page);
-  const svg = await expectFourFiles(page);
-  expect(svg).toMatch(/>They elect e\d\./);
-  // Links count the step that answers as well; viewers and files do not.
-  expect(svg).toContain(' · 4/8<');
-  await expect(page.getByRole('dialog')).toContainText('minority-leader-picture-step4.json');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.reload();
-  await ready(page);
-  await files(page);
-  expect((await taken(page, /: SVG$/)).toString()).toBe(svg);
-});
+test(
+  'a step is the same SVG twice, and after a reload in another window',
+  FULL_RUN,
+  async ({ reloading: page }) => {
+    await open(page, '#/s/minority-leader?step=5');
+    await files(page);
+    const svg = await expectFourFiles(page);
+    expect(svg).toMatch(/>They elect e\d\./);
+    // Links count the step that answers as well; viewers and files do not.
+    expect(svg).toContain(' · 4/8<');
+    await expect(page.getByRole('dialog')).toContainText('minority-leader-picture-step4.json');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.reload();
+    await ready(page);
+    await files(page);
+    expect((await taken(page, /: SVG$/)).toString()).toBe(svg);
+  },
+);
 
 test('a handout asks first and answers overleaf, on paper and as a file', async ({ page }) => {
   await open(page, '#/s/minority-leader?theme=dark');

@@ -1,5 +1,14 @@
 import type { Page } from '@playwright/test';
-import { EVENTS, expect, expectAccessible, open, SIZES, snapshot, test } from './support/test';
+import {
+  EVENTS,
+  expect,
+  expectAccessible,
+  FULL_RUN,
+  open,
+  SIZES,
+  snapshot,
+  test,
+} from './support/test';
 
 const MEMBERS = ['etcd/e1', 'etcd/e2', 'etcd/e3', 'etcd/e4', 'etcd/e5'];
 const CHART = '[data-figure="statechart"]';
@@ -100,22 +109,24 @@ test('the keyboard alone chooses a transition in the chart and fires it', async 
   await expect.poll(async () => (await branches(page)).branch).toBe('B');
 });
 
-test('a chart that cannot be drawn says so, and is drawn when one tries again', async ({
-  cold: page,
-}) => {
-  await page.route('**/elk-worker*', (route) => route.abort());
-  await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
-  const chart = page.locator(CHART);
-  const again = chart.getByRole('button', { name: 'Try again' });
-  await expect(again).toBeVisible();
-  await expect(chart.locator('svg')).toHaveCount(0);
-  // The words below the drawing need no drawing.
-  await expect(chart.locator('figcaption')).toContainText('follower');
-  await page.unroute('**/elk-worker*');
-  await again.click();
-  await expect.poll(() => activeStates(page)).toEqual(['follower']);
-  await expect(again).toHaveCount(0);
-});
+test(
+  'a chart that cannot be drawn says so, and is drawn when one tries again',
+  FULL_RUN,
+  async ({ cold: page }) => {
+    await page.route('**/elk-worker*', (route) => route.abort());
+    await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
+    const chart = page.locator(CHART);
+    const again = chart.getByRole('button', { name: 'Try again' });
+    await expect(again).toBeVisible();
+    await expect(chart.locator('svg')).toHaveCount(0);
+    // The words below the drawing need no drawing.
+    await expect(chart.locator('figcaption')).toContainText('follower');
+    await page.unroute('**/elk-worker*');
+    await again.click();
+    await expect.poll(() => activeStates(page)).toEqual(['follower']);
+    await expect(again).toHaveCount(0);
+  },
+);
 
 test('fields tell what the newest event changed, old and new', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
@@ -168,31 +179,35 @@ test('the raw state is folded, and is the machine’s own when it is opened', as
   expect(told).toEqual(await page.evaluate(() => window.orrery?.machine('etcd/e1')));
 });
 
-test('while the run plays the machine is not asked with every frame', async ({ cold: page }) => {
-  await page.addInitScript(() => {
-    const real = Worker.prototype.postMessage;
-    Worker.prototype.postMessage = function (this: Worker, ...args: [message: unknown]) {
-      const { dataset } = document.documentElement;
-      if (JSON.stringify(args[0]).includes('"chart"'))
-        dataset.asked = String(Number(dataset.asked ?? 0) + 1);
-      real.apply(this, args);
-    };
-  });
-  const asked = () => page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
-  await open(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
-  await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
-  const still = await asked();
-  expect(still).toBeGreaterThan(0);
-  await page.keyboard.press('Space');
-  await expect.poll(async () => (await snapshot(page)).playback).toContain('playing');
-  await page.waitForTimeout(1000);
-  // Once for playing, and once for each role that it takes meanwhile.
-  expect((await asked()) - still).toBeLessThanOrEqual(4);
-  await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
-  await expect(page.locator('[data-possible]')).toHaveCount(0);
-  await page.keyboard.press('Space');
-  await expect(page.locator('[data-possible="TIMER_FIRED"]')).toHaveCount(1);
-});
+test(
+  'while the run plays the machine is not asked with every frame',
+  FULL_RUN,
+  async ({ cold: page }) => {
+    await page.addInitScript(() => {
+      const real = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (this: Worker, ...args: [message: unknown]) {
+        const { dataset } = document.documentElement;
+        if (JSON.stringify(args[0]).includes('"chart"'))
+          dataset.asked = String(Number(dataset.asked ?? 0) + 1);
+        real.apply(this, args);
+      };
+    });
+    const asked = () => page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
+    await open(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
+    await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
+    const still = await asked();
+    expect(still).toBeGreaterThan(0);
+    await page.keyboard.press('Space');
+    await expect.poll(async () => (await snapshot(page)).playback).toContain('playing');
+    await page.waitForTimeout(1000);
+    // Once for playing, and once for each role that it takes meanwhile.
+    expect((await asked()) - still).toBeLessThanOrEqual(4);
+    await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
+    await expect(page.locator('[data-possible]')).toHaveCount(0);
+    await page.keyboard.press('Space');
+    await expect(page.locator('[data-possible="TIMER_FIRED"]')).toHaveCount(1);
+  },
+);
 
 for (const size of SIZES) {
   test(`at ${size.width}×${size.height} nothing of the chart overlaps or is cut off`, async ({

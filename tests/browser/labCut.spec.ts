@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/components/network/types';
 import { shortLaboratory } from './support/links';
-import { expect, expectAccessible, fingerprint, open, SIZES, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, fingerprint, open, SIZES, test } from './support/test';
 
 /** Before anything is cut. */
 const WHOLE = '#/s/cap-side-by-side?t=5s&free=1';
@@ -70,52 +70,54 @@ async function between(page: Page, left: string, right: string) {
   ];
 }
 
-test('a line, a lasso, taps and keys make one and the same cut, in every store', async ({
-  page,
-}) => {
-  test.slow();
-  await cutting(page);
-  await stroke(page, await between(page, 'n3', 'n4'));
-  const byLine = await consequence(page);
-  await expect(page.locator('.cap-strip .scissors')).toHaveCount(2);
+test(
+  'a line, a lasso, taps and keys make one and the same cut, in every store',
+  FULL_RUN,
+  async ({ page }) => {
+    test.slow();
+    await cutting(page);
+    await stroke(page, await between(page, 'n3', 'n4'));
+    const byLine = await consequence(page);
+    await expect(page.locator('.cap-strip .scissors')).toHaveCount(2);
 
-  await cutting(page);
-  await page.getByRole('button', { name: 'Lasso' }).click();
-  const [four, five] = [await middle(page, 'n4'), await middle(page, 'n5')];
-  await stroke(page, [
-    { x: four.x - 26, y: four.y - 40 },
-    { x: five.x + 26, y: five.y - 40 },
-    { x: five.x + 26, y: five.y + 40 },
-    { x: four.x - 26, y: four.y + 40 },
-  ]);
-  expect(await consequence(page)).toEqual(byLine);
+    await cutting(page);
+    await page.getByRole('button', { name: 'Lasso' }).click();
+    const [four, five] = [await middle(page, 'n4'), await middle(page, 'n5')];
+    await stroke(page, [
+      { x: four.x - 26, y: four.y - 40 },
+      { x: five.x + 26, y: five.y - 40 },
+      { x: five.x + 26, y: five.y + 40 },
+      { x: four.x - 26, y: four.y + 40 },
+    ]);
+    expect(await consequence(page)).toEqual(byLine);
 
-  await cutting(page);
-  await page.getByRole('button', { name: 'Tap' }).click();
-  for (const name of ['n5', 'n4']) {
-    const { x, y } = await middle(page, name);
-    await page.mouse.click(x, y);
-  }
-  await page.getByRole('button', { name: 'Cut off n4, n5' }).click();
-  expect(await consequence(page)).toEqual(byLine);
-
-  await cutting(page);
-  const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
-  await expect.poll(focused).toBe('lab/etcd/n1');
-  const names = new Set<string>();
-  for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowUp', 'ArrowRight'])
-    for (let i = 0; i < 2; i += 1) {
-      const at = (await focused()) ?? '';
-      if (/n[45]$/.test(at) && !names.has(at)) {
-        names.add(at);
-        await page.keyboard.press('Space');
-      }
-      await page.keyboard.press(key);
+    await cutting(page);
+    await page.getByRole('button', { name: 'Tap' }).click();
+    for (const name of ['n5', 'n4']) {
+      const { x, y } = await middle(page, name);
+      await page.mouse.click(x, y);
     }
-  expect(names.size).toBe(2);
-  await page.keyboard.press('Enter');
-  expect(await consequence(page)).toEqual(byLine);
-});
+    await page.getByRole('button', { name: 'Cut off n4, n5' }).click();
+    expect(await consequence(page)).toEqual(byLine);
+
+    await cutting(page);
+    const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
+    await expect.poll(focused).toBe('lab/etcd/n1');
+    const names = new Set<string>();
+    for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowUp', 'ArrowRight'])
+      for (let i = 0; i < 2; i += 1) {
+        const at = (await focused()) ?? '';
+        if (/n[45]$/.test(at) && !names.has(at)) {
+          names.add(at);
+          await page.keyboard.press('Space');
+        }
+        await page.keyboard.press(key);
+      }
+    expect(names.size).toBe(2);
+    await page.keyboard.press('Enter');
+    expect(await consequence(page)).toEqual(byLine);
+  },
+);
 
 test('groups match the geometry wherever the line is drawn, and a second cut takes the place of the first', async ({
   page,

@@ -1,5 +1,14 @@
 import type { Page } from '@playwright/test';
-import { EVENTS, expect, expectAccessible, open, SIZES, snapshot, test } from './support/test';
+import {
+  EVENTS,
+  expect,
+  expectAccessible,
+  FULL_RUN,
+  open,
+  SIZES,
+  snapshot,
+  test,
+} from './support/test';
 
 const ID = 'cap-side-by-side';
 const CARD = '[data-panel="inspector"] article';
@@ -51,32 +60,34 @@ test('a node, its client and an operation open with their charts and their state
   await expect.poll(async () => activeStates(page)).toEqual([await machine(page, client)]);
 });
 
-test(`at ${EVENTS} events of a laboratory the chart shows where the machine is`, async ({
-  page,
-}) => {
-  test.slow();
-  await open(page, `#/s/${ID}?free=1`);
-  const { end } = await snapshot(page);
-  const targets = ['lab/etcd/n1', 'lab/always/n3', 'lab/etcd/c5', 'lab/etcd/n4', 'lab/always/c2'];
-  let state = 42;
-  for (let i = 0; i < EVENTS; i += 1) {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    const step = 1 + Math.floor((state / 2 ** 32) * (end.step - 1));
-    const entity = targets[i % targets.length] ?? 'lab/etcd/n1';
-    await page.evaluate((to) => window.orrery?.seek({ step: to }), step);
-    const lane = entity.split('/').slice(0, 2).join('/');
-    // A client is reached by way of its store.
-    if (/\/n\d$/.test(entity)) {
-      await page.locator(`.cap-strip [data-entity="${entity}"]`).dispatchEvent('click');
-    } else {
-      await page.locator(`[data-entity="${lane}"] h3 button`).dispatchEvent('click');
-      await page.locator(`${CARD} [data-actor="${entity}"]`).click();
+test(
+  `at ${EVENTS} events of a laboratory the chart shows where the machine is`,
+  FULL_RUN,
+  async ({ page }) => {
+    test.slow();
+    await open(page, `#/s/${ID}?free=1`);
+    const { end } = await snapshot(page);
+    const targets = ['lab/etcd/n1', 'lab/always/n3', 'lab/etcd/c5', 'lab/etcd/n4', 'lab/always/c2'];
+    let state = 42;
+    for (let i = 0; i < EVENTS; i += 1) {
+      state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+      const step = 1 + Math.floor((state / 2 ** 32) * (end.step - 1));
+      const entity = targets[i % targets.length] ?? 'lab/etcd/n1';
+      await page.evaluate((to) => window.orrery?.seek({ step: to }), step);
+      const lane = entity.split('/').slice(0, 2).join('/');
+      // A client is reached by way of its store.
+      if (/\/n\d$/.test(entity)) {
+        await page.locator(`.cap-strip [data-entity="${entity}"]`).dispatchEvent('click');
+      } else {
+        await page.locator(`[data-entity="${lane}"] h3 button`).dispatchEvent('click');
+        await page.locator(`${CARD} [data-actor="${entity}"]`).click();
+      }
+      await expect(page.locator(CARD)).toHaveAttribute('data-entity', entity);
+      const value = await machine(page, entity);
+      await expect.poll(() => activeStates(page), `${entity} at event ${step}`).toEqual([value]);
     }
-    await expect(page.locator(CARD)).toHaveAttribute('data-entity', entity);
-    const value = await machine(page, entity);
-    await expect.poll(() => activeStates(page), `${entity} at event ${step}`).toEqual([value]);
-  }
-});
+  },
+);
 
 test('firing a transition makes a branch; what cannot be fired says why', async ({ page }) => {
   await open(page, `#/s/${ID}?t=13s&free=1`);

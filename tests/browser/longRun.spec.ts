@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/link/link';
-import { begun, expect, open, snapshot, test } from './support/test';
+import { begun, expect, FULL_RUN, open, snapshot, test } from './support/test';
 
 /** Twenty minutes of model time under load: some hundred thousand events. */
 const LONG = {
@@ -71,7 +71,8 @@ const BREAKS = {
 };
 
 for (const [how, act] of Object.entries(BREAKS)) {
-  test(`a worker that ${how} is replaced where it stood`, async ({ page }) => {
+  const when = how === 'hangs' ? FULL_RUN : {};
+  test(`a worker that ${how} is replaced where it stood`, when, async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.2s');
     await page.evaluate(() => window.orrery?.seek('nextRaw'));
     const before = await page.evaluate(() => window.orrery?.fingerprint());

@@ -3,6 +3,7 @@ import type { NetworkView } from '../../src/components/network/types';
 import {
   expect,
   expectAccessible,
+  FULL_RUN,
   fingerprint,
   open,
   ready,
@@ -190,34 +191,36 @@ test('a preset is one undo, and a healed network stays healed', async ({ page })
   });
 });
 
-test('what is written into the link table becomes an action in the link', async ({
-  reloading: page,
-}) => {
-  await openCutting(page);
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Links, one by one' }).click();
-  const loss = page.getByRole('textbox', { name: 'loss, %, e1 → e2' });
-  await loss.fill('150');
-  await page.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByRole('alert')).toContainText('from 0 to 100');
-  await expect(loss).toBeFocused();
-  await loss.fill('25');
-  await page.getByRole('checkbox', { name: 'cut, e3 → e1' }).check();
-  await expectAccessible(page);
-  await page.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  const changed = async () => {
-    const { links, cuts } = await network(page);
-    const of = links.find(({ from, to }) => from === 'e1' && to === 'e2');
-    return { loss: of?.loss, cuts };
-  };
-  const expected = { loss: 0.25, cuts: [{ from: 'e3', to: 'e1' }] };
-  await expect.poll(changed).toEqual(expected);
-  await deeds(page);
-  await page.reload();
-  await ready(page);
-  expect(await changed()).toEqual(expected);
-});
+test(
+  'what is written into the link table becomes an action in the link',
+  FULL_RUN,
+  async ({ reloading: page }) => {
+    await openCutting(page);
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Links, one by one' }).click();
+    const loss = page.getByRole('textbox', { name: 'loss, %, e1 → e2' });
+    await loss.fill('150');
+    await page.getByRole('button', { name: 'Apply' }).click();
+    await expect(page.getByRole('alert')).toContainText('from 0 to 100');
+    await expect(loss).toBeFocused();
+    await loss.fill('25');
+    await page.getByRole('checkbox', { name: 'cut, e3 → e1' }).check();
+    await expectAccessible(page);
+    await page.getByRole('button', { name: 'Apply' }).click();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    const changed = async () => {
+      const { links, cuts } = await network(page);
+      const of = links.find(({ from, to }) => from === 'e1' && to === 'e2');
+      return { loss: of?.loss, cuts };
+    };
+    const expected = { loss: 0.25, cuts: [{ from: 'e3', to: 'e1' }] };
+    await expect.poll(changed).toEqual(expected);
+    await deeds(page);
+    await page.reload();
+    await ready(page);
+    expect(await changed()).toEqual(expected);
+  },
+);
 
 test('the arrows reach every member and every link, and members only while one cuts', async ({
   page,

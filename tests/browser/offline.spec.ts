@@ -8,6 +8,7 @@ import { askingLink } from './support/links';
 import {
   expect,
   expectAccessible,
+  FULL_RUN,
   fingerprint,
   open,
   ready,
@@ -64,95 +65,98 @@ async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Download for classroom' }).click();
 }
 
-test('installed below any path it reloads without a network, and outlives a deployment', async ({
-  browser,
-}) => {
-  const { site, url, close } = await host();
-  const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
-  const page = await context.newPage();
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  await page.goto(`${url}#/s/first-election?step=2`);
-  await ready(page);
-  // No page asks for it before a statechart is shown.
-  const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
-
-  await test.step('Chromium would install it, and what is stored was fetched for that alone', async () => {
-    await openDialog(page);
-    await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
-    const session = await context.newCDPSession(page);
-    const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
-    expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
-    expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
-    expect(await statusOf(page, rare)).toBe(200);
-    expect(site.asked.filter((path) => path === rare)).toHaveLength(1);
-    const { usage } = await page.evaluate(() => navigator.storage.estimate());
-    expect(usage).toBeLessThan(8_000_000);
-  });
-
-  await test.step('without the server', async () => {
-    const served = await fingerprint(page);
-    site.isUp = false;
-    await page.reload();
+test(
+  'installed below any path it reloads without a network, and outlives a deployment',
+  FULL_RUN,
+  async ({ browser }) => {
+    const { site, url, close } = await host();
+    const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
+    const page = await context.newPage();
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    await page.goto(`${url}#/s/first-election?step=2`);
     await ready(page);
-    expect(await fingerprint(page)).toBe(served);
-    expect(await statusOf(page, 'class.json')).toBe(0);
-    await choose(page, 'Share');
-    await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
-    await page.keyboard.press('Escape');
-  });
+    // No page asks for it before a statechart is shown.
+    const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
 
-  await inFullRun('a page for previews leads to its lesson', async () => {
-    await page.goto(`${url}s/split-vote/?step=2`);
-    await ready(page);
-    await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
-    await expect(page.locator('.lesson-stage svg').first()).toBeVisible();
-    site.isUp = true;
-    expect(await statusOf(page, 'class.json')).toBe(200);
-  });
+    await test.step('Chromium would install it, and what is stored was fetched for that alone', async () => {
+      await openDialog(page);
+      await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
+      const session = await context.newCDPSession(page);
+      const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
+      expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
+      expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
+      expect(await statusOf(page, rare)).toBe(200);
+      expect(site.asked.filter((path) => path === rare)).toHaveLength(1);
+      const { usage } = await page.evaluate(() => navigator.storage.estimate());
+      expect(usage).toBeLessThan(8_000_000);
+    });
 
-  const version = String(await versionOf(page));
-  const notice = page.getByText('A new version is ready.');
+    await test.step('without the server', async () => {
+      const served = await fingerprint(page);
+      site.isUp = false;
+      await page.reload();
+      await ready(page);
+      expect(await fingerprint(page)).toBe(served);
+      expect(await statusOf(page, 'class.json')).toBe(0);
+      await choose(page, 'Share');
+      await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
+      await page.keyboard.press('Escape');
+    });
 
-  await inFullRun('a new version waits for the end of a presentation', async () => {
-    await choose(page, 'Present');
-    const anew = (file: string) => readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
-    site.changed = new Map([
-      ['', anew('index.html')],
-      ['sw.js', anew('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
-      ['offline-next.json', anew(`offline-${version}.json`)],
-      [rare, null],
-    ]);
-    site.asked = [];
-    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-    await expect
-      .poll(() => snapshot(page), { timeout: 90_000 })
-      .toMatchObject({ view: { hasNewVersion: true } });
-    expect(site.asked.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
-    await expect(notice).toHaveCount(0);
-    await page.keyboard.press('Escape');
-    await expect(notice).toBeVisible();
-  });
+    await inFullRun('a page for previews leads to its lesson', async () => {
+      await page.goto(`${url}s/split-vote/?step=2`);
+      await ready(page);
+      await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
+      await expect(page.locator('.lesson-stage svg').first()).toBeVisible();
+      site.isUp = true;
+      expect(await statusOf(page, 'class.json')).toBe(200);
+    });
 
-  await inFullRun('it comes at the same instant, and the other tab keeps its files', async () => {
-    const old = await context.newPage();
-    await old.goto(`${url}#/`);
-    await page.bringToFront();
-    const before = await fingerprint(page);
-    await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
-    await ready(page);
-    expect([await versionOf(page), await fingerprint(page)]).toEqual(['next', before]);
-    await openDialog(page);
-    await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
-    expect([await versionOf(old), await statusOf(old, rare)]).toEqual([version, 200]);
-    await old.close();
-    await page.reload();
-    await expect.poll(() => statusOf(page, rare)).toBe(404);
-  });
-  expect(errors).toEqual([]);
-  await context.close();
-  close();
-});
+    const version = String(await versionOf(page));
+    const notice = page.getByText('A new version is ready.');
+
+    await inFullRun('a new version waits for the end of a presentation', async () => {
+      await choose(page, 'Present');
+      const anew = (file: string) =>
+        readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
+      site.changed = new Map([
+        ['', anew('index.html')],
+        ['sw.js', anew('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
+        ['offline-next.json', anew(`offline-${version}.json`)],
+        [rare, null],
+      ]);
+      site.asked = [];
+      await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+      await expect
+        .poll(() => snapshot(page), { timeout: 90_000 })
+        .toMatchObject({ view: { hasNewVersion: true } });
+      expect(site.asked.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
+      await expect(notice).toHaveCount(0);
+      await page.keyboard.press('Escape');
+      await expect(notice).toBeVisible();
+    });
+
+    await inFullRun('it comes at the same instant, and the other tab keeps its files', async () => {
+      const old = await context.newPage();
+      await old.goto(`${url}#/`);
+      await page.bringToFront();
+      const before = await fingerprint(page);
+      await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
+      await ready(page);
+      expect([await versionOf(page), await fingerprint(page)]).toEqual(['next', before]);
+      await openDialog(page);
+      await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
+      expect([await versionOf(old), await statusOf(old, rare)]).toEqual([version, 200]);
+      await old.close();
+      await page.reload();
+      await expect.poll(() => statusOf(page, rare)).toBe(404);
+    });
+    expect(errors).toEqual([]);
+    await context.close();
+    close();
+  },
+);
 
 /** Next, and "show me" at a question, until the lesson has ended. */
 async function playToEnd(page: Page): Promise<void> {

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { olderLink } from './support/links';
-import { open, ready, snapshot } from './support/test';
+import { FULL_RUN, open, ready, snapshot } from './support/test';
 
 /**
  * Nothing ends the whole page. Here the network fails on purpose and the console speaks of it, so these tests do
@@ -37,25 +37,27 @@ test('styles that did not arrive come when the network is back', async ({ page }
   expect((await styles).ok()).toBe(true);
 });
 
-test('after a new deployment "try again" comes back to the same instant, branch and answers', async ({
-  page,
-}) => {
-  await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
-  await open(page, `${await olderLink('split-vote')}?step=4`);
-  await page.locator('.question .choices button').first().click();
-  await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
-  await page.evaluate(() => window.orrery?.settled());
-  await expect(answered(page)).toHaveCount(1);
-  const before = await snapshot(page);
-  await page.evaluate(() => Object.assign(window, { old: true }));
-  await page.getByRole('button', { name: 'Share' }).click();
-  await failed(page).getByRole('button', { name: 'Try again' }).click();
-  await page.waitForFunction(() => !('old' in window) && window.orrery !== undefined);
-  await ready(page);
-  const after = await snapshot(page);
-  expect([after.at, after.step]).toEqual([before.at, before.step]);
-  await expect(answered(page)).toHaveCount(1);
-});
+test(
+  'after a new deployment "try again" comes back to the same instant, branch and answers',
+  FULL_RUN,
+  async ({ page }) => {
+    await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
+    await open(page, `${await olderLink('split-vote')}?step=4`);
+    await page.locator('.question .choices button').first().click();
+    await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
+    await page.evaluate(() => window.orrery?.settled());
+    await expect(answered(page)).toHaveCount(1);
+    const before = await snapshot(page);
+    await page.evaluate(() => Object.assign(window, { old: true }));
+    await page.getByRole('button', { name: 'Share' }).click();
+    await failed(page).getByRole('button', { name: 'Try again' }).click();
+    await page.waitForFunction(() => !('old' in window) && window.orrery !== undefined);
+    await ready(page);
+    const after = await snapshot(page);
+    expect([after.at, after.step]).toEqual([before.at, before.step]);
+    await expect(answered(page)).toHaveCount(1);
+  },
+);
 
 test('a hall whose network drops out has everything', async ({ page, context }) => {
   const missing = new Set(readdirSync('dist/assets').filter((name) => /\.(?:js|css)$/.test(name)));

@@ -1,6 +1,7 @@
 import {
   expect,
   expectAccessible,
+  FULL_RUN,
   fingerprint,
   open,
   ready,
@@ -17,34 +18,37 @@ for (const size of SIZES) {
     test.use({ viewport: { width: size.width, height: size.height } });
     const theme = size.name === 'projector' ? '&theme=projector' : '';
 
-    test('a first visit opens paused at its moment and asks for no frame', async ({
-      cold: page,
-    }) => {
-      // The second one finds a page that is there already.
-      for (const link of LINKS) {
-        await open(page, `#/s/${link}${theme}`);
-        await expect
-          .poll(async () => ((await snapshot(page)) as { scenario?: string }).scenario)
-          .toBe(link.split('?')[0]);
-        expect((await snapshot(page)).playback).toContain('paused');
-        expect((await snapshot(page)).step).toBeGreaterThan(0);
-        await expect(
-          page.locator('[data-panel="raft"] svg.raft-ring [data-entity="etcd/e1"]'),
-        ).toBeVisible();
-        const frames = await page.evaluate(async () => {
-          let asked = 0;
-          const real = window.requestAnimationFrame;
-          window.requestAnimationFrame = (callback) => {
-            asked += 1;
-            return real.call(window, callback);
-          };
-          await new Promise((done) => setTimeout(done, 600));
-          window.requestAnimationFrame = real;
-          return asked;
-        });
-        expect(frames).toBe(0);
-      }
-    });
+    const when = size.name === 'study' ? {} : FULL_RUN;
+    test(
+      'a first visit opens paused at its moment and asks for no frame',
+      when,
+      async ({ cold: page }) => {
+        // The second one finds a page that is there already.
+        for (const link of LINKS) {
+          await open(page, `#/s/${link}${theme}`);
+          await expect
+            .poll(async () => ((await snapshot(page)) as { scenario?: string }).scenario)
+            .toBe(link.split('?')[0]);
+          expect((await snapshot(page)).playback).toContain('paused');
+          expect((await snapshot(page)).step).toBeGreaterThan(0);
+          await expect(
+            page.locator('[data-panel="raft"] svg.raft-ring [data-entity="etcd/e1"]'),
+          ).toBeVisible();
+          const frames = await page.evaluate(async () => {
+            let asked = 0;
+            const real = window.requestAnimationFrame;
+            window.requestAnimationFrame = (callback) => {
+              asked += 1;
+              return real.call(window, callback);
+            };
+            await new Promise((done) => setTimeout(done, 600));
+            window.requestAnimationFrame = real;
+            return asked;
+          });
+          expect(frames).toBe(0);
+        }
+      },
+    );
 
     test('has no accessibility violation, and nothing is wider than the window', async ({
       page,
@@ -112,20 +116,24 @@ test('dragging on the timeline scrubs', async ({ page }) => {
   await expect.poll(async () => (await snapshot(page)).at).toBeLessThan(before);
 });
 
-test('a link reproduces the same instant elsewhere', async ({ cold: page, context, baseURL }) => {
-  await open(page, '#/s/minority-leader?seed=7&free=1');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
-  await page.evaluate(() => window.orrery?.settled());
-  await expect.poll(() => page.url()).toMatch(/[?&](k|t)=/);
-  const before = await fingerprint(page);
-  await page.reload();
-  await ready(page);
-  expect(await fingerprint(page)).toBe(before);
-  const other = await context.newPage();
-  await open(other, page.url().slice((baseURL ?? '').length + 1));
-  expect(await fingerprint(other)).toBe(before);
-});
+test(
+  'a link reproduces the same instant elsewhere',
+  FULL_RUN,
+  async ({ cold: page, context, baseURL }) => {
+    await open(page, '#/s/minority-leader?seed=7&free=1');
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowRight');
+    await page.evaluate(() => window.orrery?.settled());
+    await expect.poll(() => page.url()).toMatch(/[?&](k|t)=/);
+    const before = await fingerprint(page);
+    await page.reload();
+    await ready(page);
+    expect(await fingerprint(page)).toBe(before);
+    const other = await context.newPage();
+    await open(other, page.url().slice((baseURL ?? '').length + 1));
+    expect(await fingerprint(other)).toBe(before);
+  },
+);
 
 test('the keyboard alone reaches a member and its fields', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { askingLink, deeds } from './support/links';
-import { expect, expectAccessible, open, ready, snapshot, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, open, ready, snapshot, test } from './support/test';
 
 const plot = '[data-panel="timeline"] .tl-plot';
 
@@ -77,35 +77,39 @@ test('a member and a state make a condition of their own', async ({ page }) => {
   await expect.poll(async () => (await snapshot(page)).at).toBe(3_165_480);
 });
 
-test('a bookmark survives a reload, can be named, followed and removed', async ({
-  reloading: page,
-}) => {
-  await open(page, '#/s/minority-leader?t=2s&free=1');
-  await page.keyboard.press('b');
-  await expect(flags(page)).toHaveCount(1);
-  await expect.poll(() => page.url()).toContain('m=2s');
-  await page.keyboard.press('Shift+B');
-  const list = page.getByRole('dialog');
-  await list.getByRole('textbox', { name: /Name of the bookmark/ }).fill('before, or at the vote');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('End');
-  await expect.poll(() => page.url()).toMatch(/t=12s.*mn=/);
-  await page.reload();
-  await ready(page);
-  await settled(page);
-  await expect(flags(page)).toHaveCount(1);
-  const box = await flags(page).boundingBox();
-  if (box === null) throw new Error('the flag is not drawn');
-  await page.mouse.click(box.x + 4, box.y + box.height / 2);
-  await expect.poll(async () => (await snapshot(page)).at).toBe(2_000_000);
-  await expect(flags(page)).toHaveAttribute(
-    'aria-label',
-    'Bookmark at 2.000\u00a0s: before, or at the vote',
-  );
-  await page.keyboard.press('Shift+B');
-  await list.getByRole('button', { name: /Remove the bookmark/ }).click();
-  await expect(flags(page)).toHaveCount(0);
-});
+test(
+  'a bookmark survives a reload, can be named, followed and removed',
+  FULL_RUN,
+  async ({ reloading: page }) => {
+    await open(page, '#/s/minority-leader?t=2s&free=1');
+    await page.keyboard.press('b');
+    await expect(flags(page)).toHaveCount(1);
+    await expect.poll(() => page.url()).toContain('m=2s');
+    await page.keyboard.press('Shift+B');
+    const list = page.getByRole('dialog');
+    await list
+      .getByRole('textbox', { name: /Name of the bookmark/ })
+      .fill('before, or at the vote');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('End');
+    await expect.poll(() => page.url()).toMatch(/t=12s.*mn=/);
+    await page.reload();
+    await ready(page);
+    await settled(page);
+    await expect(flags(page)).toHaveCount(1);
+    const box = await flags(page).boundingBox();
+    if (box === null) throw new Error('the flag is not drawn');
+    await page.mouse.click(box.x + 4, box.y + box.height / 2);
+    await expect.poll(async () => (await snapshot(page)).at).toBe(2_000_000);
+    await expect(flags(page)).toHaveAttribute(
+      'aria-label',
+      'Bookmark at 2.000\u00a0s: before, or at the vote',
+    );
+    await page.keyboard.press('Shift+B');
+    await list.getByRole('button', { name: /Remove the bookmark/ }).click();
+    await expect(flags(page)).toHaveCount(0);
+  },
+);
 
 test('a search rings what it finds, counts it and jumps', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=0s');

@@ -4,6 +4,7 @@ import { ENGINE } from '../../src/link/link';
 import {
   expect,
   expectAccessible,
+  FULL_RUN,
   fingerprint,
   inNode,
   open,
@@ -105,31 +106,33 @@ test.describe('the palette', () => {
   });
 });
 
-test('single keys can be switched off, and stay off after a reload', async ({
-  reloading: page,
-}) => {
-  await open(page, '#/s/minority-leader?free=1');
-  await page.keyboard.press('?');
-  const single = page.getByRole('switch', { name: /Single-key shortcuts/ });
-  await expect(single).toBeChecked();
-  await single.press(' ');
-  await expect(single).not.toBeChecked();
-  await page.keyboard.press('Escape');
-  await page.reload();
-  await ready(page);
-  const before = await snapshot(page);
-  for (const key of ['t', '?', '/', 'l']) await page.keyboard.press(key);
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  expect(await snapshot(page)).toMatchObject({ view: { tableView: false } });
-  await page.keyboard.press('ArrowRight');
-  await page.evaluate(() => window.orrery?.settled());
-  expect((await snapshot(page)).step).toBeGreaterThan(before.step);
-  await page.keyboard.press('Control+k');
-  await expect(palette(page)).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Keyboard shortcuts' }).click();
-  await expect(page.getByRole('switch', { name: /Single-key shortcuts/ })).not.toBeChecked();
-});
+test(
+  'single keys can be switched off, and stay off after a reload',
+  FULL_RUN,
+  async ({ reloading: page }) => {
+    await open(page, '#/s/minority-leader?free=1');
+    await page.keyboard.press('?');
+    const single = page.getByRole('switch', { name: /Single-key shortcuts/ });
+    await expect(single).toBeChecked();
+    await single.press(' ');
+    await expect(single).not.toBeChecked();
+    await page.keyboard.press('Escape');
+    await page.reload();
+    await ready(page);
+    const before = await snapshot(page);
+    for (const key of ['t', '?', '/', 'l']) await page.keyboard.press(key);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    expect(await snapshot(page)).toMatchObject({ view: { tableView: false } });
+    await page.keyboard.press('ArrowRight');
+    await page.evaluate(() => window.orrery?.settled());
+    expect((await snapshot(page)).step).toBeGreaterThan(before.step);
+    await page.keyboard.press('Control+k');
+    await expect(palette(page)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Keyboard shortcuts' }).click();
+    await expect(page.getByRole('switch', { name: /Single-key shortcuts/ })).not.toBeChecked();
+  },
+);
 
 test.describe('sharing', () => {
   test('a copied link gives the same state, branches and language elsewhere', async ({
@@ -163,7 +166,7 @@ test.describe('sharing', () => {
     await other.context().close();
   });
 
-  test('a short link has a code, a long one says why it has none', async ({ page }) => {
+  test('a short link has a code, a long one says why it has none', FULL_RUN, async ({ page }) => {
     await open(page, '#/s/minority-leader?t=2.92s');
     await page.keyboard.press('l');
     await page.getByRole('button', { name: 'QR code' }).click();
@@ -209,23 +212,25 @@ test.describe('sharing', () => {
 });
 
 test.describe('a proof that does not fit', () => {
-  test('is told, and explained when nothing but the fingerprint differs', async ({
-    reloading: page,
-  }) => {
-    await open(page, '#/s/minority-leader?t=4.1s');
-    const link = await copiedLink(page);
-    await page.goto('about:blank');
-    await page.goto(link.replace(/h=[0-9a-f]{8}/, 'h=00000000'));
-    const notice = page.locator('[data-notice="mismatch"]');
-    await expect(notice).toContainText(
-      `This link was made with engine ${ENGINE}, as it runs here.`,
-    );
-    await notice.getByRole('button', { name: 'Show difference' }).click();
-    await expect(notice.locator('[data-difference="print"]')).toContainText('00000000');
-    await expectAccessible(page);
-    await notice.getByRole('button', { name: 'Hide this message' }).click();
-    await expect(notice).toHaveCount(0);
-  });
+  test(
+    'is told, and explained when nothing but the fingerprint differs',
+    FULL_RUN,
+    async ({ reloading: page }) => {
+      await open(page, '#/s/minority-leader?t=4.1s');
+      const link = await copiedLink(page);
+      await page.goto('about:blank');
+      await page.goto(link.replace(/h=[0-9a-f]{8}/, 'h=00000000'));
+      const notice = page.locator('[data-notice="mismatch"]');
+      await expect(notice).toContainText(
+        `This link was made with engine ${ENGINE}, as it runs here.`,
+      );
+      await notice.getByRole('button', { name: 'Show difference' }).click();
+      await expect(notice.locator('[data-difference="print"]')).toContainText('00000000');
+      await expectAccessible(page);
+      await notice.getByRole('button', { name: 'Hide this message' }).click();
+      await expect(notice).toHaveCount(0);
+    },
+  );
 
   test('leads to where the replay leaves the recorded way', async ({ reloading: page }) => {
     await open(page, '#/s/minority-leader?t=4.1s');

@@ -273,7 +273,7 @@ test('as a process a command reads standard input, speaks and ends with its code
 });
 
 describe('random worlds', () => {
-  const worlds = process.env.ORRERY_FULL === '1' ? 1_000 : 50;
+  const worlds = process.env.ORRERY_FULL === '1' ? 1_000 : 15;
 
   test(`${worlds} of 20 s each break no invariant`, async () => {
     for (let seed = 1; seed <= worlds; seed += 1) {

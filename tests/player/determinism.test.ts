@@ -95,9 +95,11 @@ describe('seeking', () => {
     const branch = run.fork({ ...lab, actions: [heal] }, at);
     branch.complete();
     expect(branch.length).not.toBe(run.length);
+    const shares =
+      process.env.ORRERY_FULL === '1' ? [0.01, 0.2, 0.21, 0.5, 0.501, 0.9, 1] : [0.2, 0.501];
     for (const history of [run, branch]) {
       let { system, world } = compiled(history.input);
-      for (const share of [0.01, 0.2, 0.21, 0.5, 0.501, 0.9, 1]) {
+      for (const share of shares) {
         const step = Math.floor(share * history.length);
         world = runUntil(system, world, { step });
         // To and fro: it must not matter where one comes from.

@@ -60,7 +60,7 @@ timeline:
 }
 
 const SEED = 11;
-const EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 15;
+const EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 8;
 async function loaded(lane: string, actions: readonly UserAction[] = []): Promise<InProcessPlayer> {
   const player = new InProcessPlayer();
   await player.load({ scenario: scenarioOf(lane), seed: SEED, actions });

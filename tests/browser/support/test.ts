@@ -46,6 +46,9 @@ export const test = base.extend<Pages, { warm: WarmPage }>({
 });
 export { expect };
 
+/** Of a test that only `npm run test:full` plays: a long journey, or one more case of what another test shows every day. */
+export const FULL_RUN = { tag: '@full' };
+
 /** As a visitor who saves data: a page that lives for a moment does not fetch all the rest for a hall. */
 export async function saveData(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { judgeHistory } from '../../../src/components/laboratory/checker/judge';
 import { chaosDocument, live, storeText } from './chaos';
 
-const SEEDS = process.env.ORRERY_FULL === '1' ? 300 : 30;
+const SEEDS = process.env.ORRERY_FULL === '1' ? 300 : 12;
 
 describe('etcd while members crash and partitions come and go', () => {
   it.each(Array.from({ length: SEEDS }, (_, i) => i + 1))('keeps its word, seed %i', (seed) => {

@@ -11,7 +11,7 @@ import { MORE, RICH } from '../../support/manifests';
 import { partsFor } from '../../support/parts';
 
 /** Of the kinds in MORE every so many damages are tried each day. */
-const STRIDE = process.env.ORRERY_FULL === '1' ? 1 : 16;
+const STRIDE = process.env.ORRERY_FULL === '1' ? 1 : 31;
 
 /** The value with each of its fields in turn removed, null, and empty. */
 function* damaged(value: unknown): Generator<[string, unknown]> {

@@ -124,7 +124,7 @@ function arrive(seed: number, faults: readonly Fault[], workload = 'Deployment')
   until(() => isDone(cluster, 'v2', workload), 400);
 }
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 500 : 25;
+const RUNS = process.env.ORRERY_FULL === '1' ? 500 : 8;
 const PATIENCE = 1_000_000;
 
 it(
