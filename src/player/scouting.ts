@@ -2,8 +2,9 @@ import { partsOf } from '../components/list';
 import { runUntil } from '../kernel/run';
 import { compile } from '../scenario/compile';
 import { outcomeOf } from '../scenario/outcome';
-import { type Ask, explore, type Report, searchOf } from '../search/expedition';
-import { AskError } from '../search/goals';
+import { explore, type Report } from '../search/expedition';
+import { AskError, type Refusal } from '../search/goals';
+import { type Ask, searchOf } from '../search/question';
 
 /** What a worker does that searches. Fetched with its first such call. */
 
@@ -12,9 +13,6 @@ export interface Scouted {
   readonly runs: number;
   readonly isShrinking: boolean;
 }
-
-/** What an AskError says; an error itself loses its fields between threads. */
-export type Refusal = Pick<AskError, 'problem' | 'remedy'>;
 
 /** Milliseconds between two words about progress. */
 const QUIET = 100;
@@ -33,7 +31,7 @@ export async function scout(
       tell({ runs, isShrinking });
     });
   } catch (error) {
-    if (error instanceof AskError) return { problem: error.problem, remedy: error.remedy };
+    if (error instanceof AskError) return error.refusal;
     throw error;
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { RunInput, UserAction } from '../scenario/types';
-import type { Ask } from '../search/expedition';
+import type { Ask } from '../search/question';
 import { type Patch, patched, patchOf } from './patch';
 import type { Frame, Move, Opened, Opening, QueryName, RunView } from './types';
 

@@ -85,7 +85,7 @@ function compares(given: { readonly [C in keyof typeof comparisons]?: unknown })
   );
 }
 
-const KINDS = ['leader', 'commit', 'event', 'object', 'path', 'action'] as const;
+const CONDITIONS = ['leader', 'commit', 'event', 'object', 'path', 'action'] as const;
 
 const condition = v.pipe(
   v.strictObject({
@@ -100,8 +100,8 @@ const condition = v.pipe(
     after: optionalName,
   }),
   v.check(
-    (given) => KINDS.filter((kind) => given[kind] !== undefined).length === 1,
-    `write exactly one of ${KINDS.join(', ')}`,
+    (given) => CONDITIONS.filter((kind) => given[kind] !== undefined).length === 1,
+    `write exactly one of ${CONDITIONS.join(', ')}`,
   ),
   v.check(
     (given) => (given.path !== undefined) === compares(given),
@@ -360,20 +360,24 @@ const entries = VERBS.map(({ verb, fields }) =>
   }),
 );
 
+/** What a search may do to a run: stop processes, cut links, upset timers and disks, use kubectl, strike the control plane. */
+export const KINDS = ['crashes', 'cuts', 'timing', 'kubectl', 'control-plane'] as const;
+/** Raft's rules that a search may switch off. */
+export const RULES = ['ownTermCommit', 'oneVotePerTerm', 'persistBeforeAnswer'] as const;
+export const MOST = { budget: 10_000_000, deeds: 20 } as const;
+
 /** What is absent, the search fills in; it also reads the sentence. */
 const find = v.strictObject({
   label: bilingual,
   goal: v.pipe(v.string('write what is looked for, such as two-leaders'), v.minLength(1)),
   here: v.optional(v.boolean(), false),
-  budget: v.exactOptional(integer(1, 10_000_000)),
+  budget: v.exactOptional(integer(1, MOST.budget)),
   seed: v.exactOptional(integer(0, 0xffff_ffff)),
-  deeds: v.exactOptional(integer(0, 20)),
-  kinds: v.exactOptional(v.array(v.picklist(['crashes', 'cuts', 'timing', 'kubectl']))),
+  deeds: v.exactOptional(integer(0, MOST.deeds)),
+  kinds: v.exactOptional(v.array(v.picklist(KINDS))),
   settings: v.exactOptional(v.record(path, v.array(v.unknown()))),
   keepsSeed: v.exactOptional(v.boolean()),
-  off: v.exactOptional(
-    v.array(v.picklist(['ownTermCommit', 'oneVotePerTerm', 'persistBeforeAnswer'])),
-  ),
+  off: v.exactOptional(v.array(v.picklist(RULES))),
 });
 
 const closing = v.strictObject({

@@ -3,6 +3,7 @@ import type { Action } from '../components/list';
 import type { FigureName, PanelName } from '../components/panels';
 import type { ClusterSpec } from '../components/spec';
 import type { Micros } from '../kernel/types';
+import type { KINDS, RULES } from './schema';
 
 /** The scenario document `orrery/v1` after parsing and defaulting: complete, nothing optional by accident. */
 
@@ -161,21 +162,28 @@ export interface Closing {
     readonly because?: Bilingual | undefined;
     readonly actions: readonly Action[];
   }[];
-  /** A button that has the model search. Beside `label` and `here` it is the search's `Ask`, without a document. */
-  readonly find?: {
-    readonly label: Bilingual;
-    /** It is asked in this scenario; false = in a plain cluster. */
-    readonly here: boolean;
-    readonly goal: string;
-    readonly budget?: number;
-    readonly seed?: number;
-    readonly deeds?: number;
-    readonly kinds?: readonly ('crashes' | 'cuts' | 'timing' | 'kubectl')[];
-    readonly settings?: Readonly<Record<string, readonly unknown[]>>;
-    readonly keepsSeed?: boolean;
-    readonly off?: readonly ('ownTermCommit' | 'oneVotePerTerm' | 'persistBeforeAnswer')[];
-  };
+  /** A button that has the model search; `here` = in this scenario, else in a plain cluster. */
+  readonly find?: Sought & { readonly label: Bilingual; readonly here: boolean };
   readonly facts: Readonly<Record<string, FactSpec>>;
+}
+
+/** A question for the search, as plain data. What is absent is as its ready question, or its kind of cluster, has it. */
+export interface Sought {
+  /** A sentence, as `parseGoal` reads it. */
+  readonly goal: string;
+  /** Runs in all, without those that shrink what was found. */
+  readonly budget?: number;
+  /** Of the search itself: another one looks elsewhere. */
+  readonly seed?: number;
+  /** Deeds that a run may have beside its timeline, at the most. */
+  readonly deeds?: number;
+  readonly kinds?: readonly (typeof KINDS)[number][];
+  /** Values that fields of the document may be given, by their paths, in which elements of lists go by their names; `{}` = none. */
+  readonly settings?: Readonly<Record<string, readonly unknown[]>>;
+  /** The document's seed stays. */
+  readonly keepsSeed?: boolean;
+  /** Rules that are switched off. What is found has those on again that it does not need off. */
+  readonly off?: readonly (typeof RULES)[number][];
 }
 
 /** A prediction. What is right is computed by the run; the document holds only how to find out. */

@@ -1,7 +1,5 @@
 import type { Parts } from '../components/contract';
-import type { EtcdSpec } from '../components/etcd/types';
-import { happenings, partsOf, tellAction } from '../components/list';
-import { nearest, suggestion } from '../components/suggest';
+import { partsOf, tellAction } from '../components/list';
 import { writtenDuration } from '../components/values';
 import { drawInteger } from '../kernel/draw';
 import { canonicalJson } from '../kernel/json';
@@ -11,61 +9,18 @@ import type { Micros } from '../kernel/types';
 import { ENGINE, type Link } from '../link/link';
 import { compile } from '../scenario/compile';
 import { lookUp, outcomeOf } from '../scenario/outcome';
-import { pathText, readDocument } from '../scenario/read';
+import { readDocument } from '../scenario/read';
 import type { Bilingual, Scenario, UserAction } from '../scenario/types';
-import {
-  AskError,
-  type Goal,
-  groundOf,
-  type Kind,
-  parseGoal,
-  type Settings,
-  type Written,
-} from './goals';
+import type { Written } from './goals';
 import { MISCHIEF, type Mischief, mischiefIn } from './mischief';
 import { asDone, groundName, nameOf, simplerThan, withSetting } from './plans';
+import { checkPath, offOf, type Search, scenarioOf, withSettings } from './question';
 import { type Plan, type Planned, play, type Trial } from './trials';
 
 /**
  * A search is a row of expeditions, each of which depends on the question and on its own number alone. So they can be
  * dealt to any number of workers or machines, which need not know of each other and find the same.
  */
-
-export const RULES = [
-  'ownTermCommit',
-  'oneVotePerTerm',
-  'persistBeforeAnswer',
-] as const satisfies readonly (keyof EtcdSpec['rules'])[];
-
-/** A question as plain data. What is absent is as its ready question, or its kind of cluster, has it. */
-export interface Ask {
-  /** A sentence, as `parseGoal` reads it. */
-  readonly goal: string;
-  /** The scenario document in which it is asked; its timeline stays, its lesson does not. */
-  readonly document?: Written;
-  /** Runs in all, without those that shrink what was found. */
-  readonly budget?: number;
-  /** Of the search itself: another one looks elsewhere. */
-  readonly seed?: number;
-  /** Deeds that a run may have beside its timeline, at the most. */
-  readonly deeds?: number;
-  readonly kinds?: readonly Kind[];
-  /** `{}` = no setting varies. */
-  readonly settings?: Settings;
-  /** The document's seed stays. */
-  readonly keepsSeed?: boolean;
-  /** Rules that are switched off. What is found has those on again that it does not need off. */
-  readonly off?: readonly (typeof RULES)[number][];
-}
-
-/** The same with nothing left open. */
-export interface Search extends Required<Omit<Ask, 'goal'>> {
-  readonly sentence: string;
-  readonly goal: Goal;
-  readonly scenario: Scenario;
-  /** Runs of each expedition; together the budget. */
-  readonly expeditions: readonly number[];
-}
 
 /** A run that a search hands back. */
 export interface Shown {
@@ -96,136 +51,6 @@ export interface Report {
   readonly best: Shown;
   /** Paths of the sentence that led nowhere in any of its runs. */
   readonly blind: readonly string[];
-}
-
-export const MOST = { budget: 10_000_000, deeds: 20 } as const;
-/** Of a document, what tells or judges its own run and not the ones that are made of it. */
-const TELLING = [
-  'lesson',
-  'closing',
-  'figure',
-  'expect',
-  'branches',
-  'poster',
-  'focus',
-  'metadata',
-];
-
-/** Fills in what a question leaves open. Throws AskError. */
-export function searchOf(ask: Ask): Search {
-  const goal = parseGoal(ask.goal);
-  const [ready] = goal.ready;
-  const given = ask.document ?? ready?.document ?? goal.ground.document;
-  const kept = Object.entries(given).filter(([key]) => !TELLING.includes(key));
-  let document: Written = {
-    apiVersion: 'orrery/v1',
-    kind: 'Scenario',
-    metadata: {
-      name: 'found',
-      title: goal.parts.length === 1 && ready ? titleOf(ready.words) : ask.goal,
-    },
-    ...Object.fromEntries(kept),
-  };
-  const { cluster, moments, timeline } = scenarioOf(document);
-  for (const { name, ground } of goal.ready)
-    if (cluster.lab !== null || (ground.name === 'kubernetes' && cluster.kube === null))
-      throw new AskError(
-        `${name} is asked of a cluster with ${ground.name}`,
-        'ask it without this scenario',
-      );
-  for (const client of new Set(goal.ready.flatMap(({ clients = [] }) => clients)))
-    document = withValue(document, ['cluster', 'clients', String(client.name)], client, true);
-  const named = [...Object.keys(moments), ...timeline.map(({ name }) => name).filter(Boolean)];
-  for (const { event, moment } of goal.parts) {
-    if (event !== undefined && !happenings().includes(event))
-      throw new AskError(`there is no event "${event}"`, suggestion(event, happenings()));
-    if (moment !== undefined && !named.includes(moment))
-      throw new AskError(`the scenario has no moment "${moment}"`, suggestion(moment, named));
-  }
-  const ground = groundOf(cluster);
-  const { budget = ground.budget, deeds = 5, seed = 1, keepsSeed = false, off = [] } = ask;
-  for (const [name, value, least] of [
-    ['budget', budget, 1],
-    ['deeds', deeds, 0],
-  ] as const)
-    if (!Number.isInteger(value) || value < least || value > MOST[name])
-      throw new AskError(
-        `${name} cannot be ${value}`,
-        `write a whole number from ${least} to ${MOST[name]}`,
-      );
-  const isValid = (path: string, value: unknown) =>
-    'scenario' in readDocument(withSettings(document, { [path]: value }));
-  const usual = Object.entries(
-    cluster.lab === null ? { ...ground.settings, ...ready?.settings } : {},
-  )
-    // Machines that have names of their own are not counted anew.
-    .filter(([path]) => !Array.isArray(lookUp(document, path)))
-    .map(([path, values]) => [path, values.filter((value) => isValid(path, value))] as const)
-    .filter(([, values]) => values.length > 0);
-  for (const [path, values] of Object.entries(ask.settings ?? {}))
-    for (const value of values) scenarioOf(withSettings(document, { [path]: value }));
-  const size = ground.expedition;
-  return {
-    sentence: ask.goal,
-    goal,
-    document,
-    scenario: scenarioOf(withSettings(document, offOf(off))),
-    budget,
-    seed,
-    deeds,
-    kinds: ask.kinds ?? ready?.kinds ?? ground.kinds,
-    settings: ask.settings ?? Object.fromEntries(usual),
-    keepsSeed,
-    off,
-    expeditions: Array.from({ length: Math.ceil(budget / size) }, (_, i) =>
-      Math.min(size, budget - i * size),
-    ),
-  };
-}
-
-function titleOf({ en, ko }: { readonly en: string; readonly ko: string }) {
-  return { en: `A run where ${en}`, ko };
-}
-
-function offOf(rules: readonly string[]): Written {
-  return Object.fromEntries(rules.map((rule) => [`cluster.etcd.rules.${rule}`, false]));
-}
-
-function scenarioOf(document: Written): Scenario {
-  const read = readDocument(document);
-  if ('scenario' in read) return read.scenario;
-  const [{ path = [], message = '', remedy = '' } = {}] = read.findings;
-  throw new AskError(`${pathText(path)}: ${message}`, remedy);
-}
-
-function withSettings(document: Written, settings: Written): Written {
-  return Object.entries(settings).reduce(
-    (all, [path, value]) => withValue(all, path.split('.'), value),
-    document,
-  );
-}
-
-/** A copy with another value at a path. Elements of lists go by their position or name; `isListed` = the last step is into one. */
-function withValue(
-  within: unknown,
-  path: readonly string[],
-  value: unknown,
-  isListed = false,
-): Written {
-  const [key = '', ...rest] = path;
-  const inner = (old: unknown) =>
-    rest.length === 0 ? value : withValue(old, rest, value, isListed);
-  if (!Array.isArray(within) && !(isListed && rest.length === 0)) {
-    const fields = typeof within === 'object' ? (within as Written) : {};
-    return { ...fields, [key]: inner(fields?.[key]) };
-  }
-  const list: Written[] = Array.isArray(within) ? within : [];
-  const place = list.findIndex((one, i) =>
-    [String(i), one?.name, lookUp(one, 'metadata.name')].includes(key),
-  );
-  const changed =
-    place < 0 ? [...list, inner(undefined)] : list.with(place, inner(list[place]) as Written);
-  return changed as unknown as Written; // only the document itself is always a map
 }
 
 /** The link that opens a run at its telling instant, with the proof that it is the same run. */
@@ -259,35 +84,13 @@ export async function explore(
   return new Expedition(search, number, parts, onRun).report();
 }
 
-/** Much of an outcome comes to be during a run: beyond its first word, only what looks misspelt is refused. */
-function checkPath(path: string, outcome: object): void {
-  const keys = path.split('.');
-  const [root = ''] = keys;
-  if (!Object.hasOwn(outcome, root))
-    throw new AskError(
-      `no path of this cluster begins with "${root}"`,
-      suggestion(root, Object.keys(outcome)),
-    );
-  const value = lookUp(outcome, path);
-  if (typeof value === 'object' && value !== null)
-    throw new AskError(
-      `${path} is no single value`,
-      `go on with one of: ${Object.keys(value).slice(0, 12).join(', ')}`,
-    );
-  const wrong = keys.findIndex(
-    (_, i) => lookUp(outcome, keys.slice(0, i + 1).join('.')) === undefined,
-  );
-  const within = keys.slice(0, wrong).join('.');
-  const key = keys[wrong] ?? '';
-  const meant =
-    /^[a-z]+$/i.test(key) && nearest(key, Object.keys(lookUp(outcome, within) ?? {}), 1);
-  if (meant) throw new AskError(`${within} has no "${key}"`, `did you mean "${meant}"?`);
-}
-
 /** Runs that are kept to be varied. */
 const KEPT = 12;
 /** Variations that lead no nearer, after which it begins anew. */
 const PATIENCE = 120;
+/** Deeds that a reader still follows; for a find with more, so many expeditions' runs are spent on a shorter one. */
+const FEW = 5;
+const AGAIN = 4;
 /** Microseconds between a turn and the deed that follows it, and between a deed and what takes it back. */
 const SOON = [0, 0, 0, 0, 2_000, 20_000, 200_000];
 const LATER = [10_000, 100_000, 1_000_000, 3_000_000];
@@ -315,12 +118,8 @@ class Expedition {
 
   report(): Report {
     const { search, number } = this;
-    let best = this.climb();
-    while (best.peak.near < 1 && this.runs < this.budget) {
-      const next = this.climb();
-      if (byPromise(next, best) < 0) best = next;
-    }
-    const shown = this.shown(best.peak.near < 1 ? best : this.shrunk(best));
+    const best = this.nearestOf(() => null);
+    const shown = this.shown(best.peak.near < 1 ? best : this.shortest(best));
     const blind = search.goal.parts.flatMap(({ path }, i) =>
       path && !this.read.has(i) ? path : [],
     );
@@ -339,13 +138,23 @@ class Expedition {
     return this.search.expeditions[this.number] ?? 0;
   }
 
-  /** Varies a run without deeds for as long as that leads nearer. Returns the nearest. */
-  private climb(): Trial {
+  /** Climbs until something is found or the budget is spent, each time from the plan that `start` gives. */
+  private nearestOf(start: () => Plan | null): Trial {
+    let best = this.climb(start());
+    while (best.peak.near < 1 && this.runs < this.budget) {
+      const next = this.climb(start());
+      if (byPromise(next, best) < 0) best = next;
+    }
+    return best;
+  }
+
+  /** Varies a plan, or else a run without deeds, for as long as that leads nearer. Returns the nearest. */
+  private climb(from: Plan | null): Trial {
     const { search } = this;
     const own = { seed: search.scenario.seed, settings: offOf(search.off), deeds: [] };
     // The very first run is the document as it is.
     const isFirst = this.number === 0 && this.runs === 0;
-    const first = (!isFirst && this.play(this.anew(own), null)) || this.play(own, null);
+    const first = this.play(from ?? (isFirst ? own : this.anew(own)), null) ?? this.play(own, null);
     if (first === null) throw new Error('the document of a search can be played');
     this.count(first);
     let [best, kept, due] = [first, [first], this.nextSteps(first)];
@@ -497,6 +306,30 @@ class Expedition {
     return [deed, { ...deed, mischief: undoing, plus: plus + (this.among(LATER) ?? 0) }];
   }
 
+  /**
+   * A deed that is left out moves the turns that the others follow, so a long find may be a dead end. Then the search
+   * is made once more with one deed less, from the beginnings of that find, whose seed and settings are known to do.
+   */
+  private shortest(found: Trial): Trial {
+    const best = this.shrunk(found);
+    if (best.done.length <= FEW) return best;
+    const { search, number } = this;
+    const expeditions = search.expeditions.with(number, AGAIN * this.budget);
+    const narrower = { ...search, expeditions, deeds: best.done.length - 1 };
+    const again = new Expedition(narrower, number, this.parts, () => this.countShrinking());
+    const deeds = best.done.map(({ planned }) => planned);
+    const next = again.nearestOf(() => ({
+      ...best.plan,
+      deeds: deeds.slice(0, this.upTo(deeds.length)),
+    }));
+    return next.peak.near === 1 ? this.shortest(next) : best;
+  }
+
+  private countShrinking(): void {
+    this.shrinking += 1;
+    this.onRun({ isShrinking: true, near: 1 });
+  }
+
   /** Takes each simpler plan that still shows it, until there is none. */
   private shrunk(found: Trial): Trial {
     const tried = new Set<string>();
@@ -506,8 +339,7 @@ class Expedition {
         if (tried.has(nameOf(plan))) continue;
         tried.add(nameOf(plan));
         const trial = this.play(plan, best);
-        this.shrinking += 1;
-        this.onRun({ isShrinking: true, near: 1 });
+        this.countShrinking();
         if (trial?.peak.near !== 1 || (isEarlier && trial.peak.at >= best.peak.at)) continue;
         simpler = trial;
         break;

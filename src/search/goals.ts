@@ -1,10 +1,10 @@
 import type { ClusterSpec } from '../components/spec';
-import { suggestion } from '../components/suggest';
+import { nearest, suggestion } from '../components/suggest';
 import { parseDuration } from '../components/values';
 import type { Micros } from '../kernel/types';
 import { compileCondition } from '../scenario/conditions';
 import { type PathReader, readerOf } from '../scenario/outcome';
-import type { Bilingual } from '../scenario/types';
+import type { Bilingual, Sought } from '../scenario/types';
 import * as probes from './probes';
 import { type Probe, STEADY } from './probes';
 
@@ -13,12 +13,8 @@ import { type Probe, STEADY } from './probes';
 /** A scenario document, or a part of one, as it is written. */
 export type Written = Readonly<Record<string, unknown>>;
 
-/** Values that a search may give to fields of the document, by their paths; elements of lists go by their names. */
-export type Settings = Readonly<Record<string, readonly unknown[]>>;
-
-/** What a search may do to a run: stop processes, cut links, upset timers and disks, or what operators do with kubectl. */
-export const KINDS = ['crashes', 'cuts', 'timing', 'kubectl'] as const;
-export type Kind = (typeof KINDS)[number];
+export type Settings = NonNullable<Sought['settings']>;
+export type Kind = NonNullable<Sought['kinds']>[number];
 
 /** What a question is about decides where it is asked when no scenario is given, and what may vary there. */
 export interface Ground {
@@ -66,7 +62,8 @@ const KUBERNETES: Ground = {
   name: 'kubernetes',
   document: { until: '60s', cluster: { nodes: 3, etcd: { members: 1 } }, objects: [web(3, 2)] },
   settings: { 'cluster.nodes': [2, 3] },
-  kinds: KINDS,
+  // With the control plane gone for good everything stands still, which surprises nobody.
+  kinds: ['crashes', 'cuts', 'kubectl'],
   expedition: 20,
   budget: 120,
 };
@@ -260,68 +257,123 @@ export interface Part {
   readonly moment?: string;
 }
 
-/** What is wrong with a sentence, or with what it is asked of. */
+/** What is wrong with a sentence, or with what it is asked of. Unlike an error it keeps its fields between threads. */
+export interface Refusal {
+  readonly problem: Bilingual;
+  readonly remedy: Bilingual;
+}
+
 export class AskError extends Error {
-  constructor(
-    readonly problem: string,
-    readonly remedy: string,
-  ) {
-    super(`${problem}; ${remedy}`);
+  constructor(readonly refusal: Refusal) {
+    super(`${refusal.problem.en}; ${refusal.remedy.en}`);
   }
 }
 
+/** English, then Korean. */
+type Both = readonly [string, string];
+
+export function refused([en, ko]: Both, remedy: Both): AskError {
+  return new AskError({ problem: { en, ko }, remedy: { en: remedy[0], ko: remedy[1] } });
+}
+
+/** The remedy for a name that is none of these. */
+export function meant(written: string, names: readonly string[]): Both {
+  const near = nearest(written, names);
+  if (names.length === 0) return ['it has none at all', '하나도 없어요'];
+  return [suggestion(written, names), near ? `혹시 "${near}"?` : `있는 것: ${names.join(', ')}`];
+}
+
 export const COMPARISONS = ['>=', '<=', '!=', '>', '<', '=', '~'] as const;
+
+/** One part of a sentence, as it is written. */
+export interface Piece {
+  /** `path`, `event`, `moment`, or the name of a ready question. */
+  readonly kind: string;
+  /** Of the path, the event or the moment. */
+  readonly name: string;
+  readonly sign: string;
+  /** What a path is compared with, or what else is said of an event. */
+  readonly value: string;
+}
+
+export const pieceOf = (kind: string): Piece => ({ kind, name: '', sign: '>=', value: '' });
+
+export const readyOf = ({ kind }: Piece) => READY.find(({ name }) => name === kind);
+
+export function textOf({ kind, name, sign, value }: Piece): string {
+  const words = kind !== 'path' ? [kind, name, value] : value ? [name, sign, value] : [name];
+  return words.join(' ').trim();
+}
+
+/**
+ * `PART [and PART …] [for DURATION]`. A part is the name of a ready question, `PATH >= VALUE` with a path as
+ * expectations have it, `event TYPE [FIELD=VALUE …] [N times]`, or `moment NAME`. Takes any text, since it also reads
+ * what is being typed: what is no part yet stands as a path without a value. `lasts`: null = it says nothing of that.
+ */
+export function piecesOf(sentence: string): { pieces: readonly Piece[]; lasts: string | null } {
+  const words = sentence.trim().split(/\s+/);
+  const lasts = words.at(-2) === 'for' ? (words.splice(-2)[1] ?? null) : null;
+  return { lasts, pieces: words.join(' ').split(' and ').map(pieceIn) };
+}
+
+const SIGN = COMPARISONS.join('|');
+
+function pieceIn(text: string): Piece {
+  if (READY.some(({ name }) => name === text)) return pieceOf(text);
+  const [kind = '', name = '', ...rest] = text.split(' ');
+  if (kind === 'event' || kind === 'moment')
+    return { ...pieceOf(kind), name, value: rest.join(' ') };
+  // Labels have an equals sign within a path: a comparison between spaces comes first, else it is the last.
+  const [, path = text, sign = '>=', value = ''] =
+    new RegExp(`^(\\S+) (${SIGN}) (.+)$`).exec(text) ??
+    new RegExp(`^(\\S*[^\\s<>!=])(${SIGN})([^\\s=]+)$`).exec(text) ??
+    [];
+  return { kind: 'path', name: path, sign, value };
+}
+
 /** Longer than this nothing is waited for. */
 const LONGEST = 3_600_000_000;
 const OF_KUBERNETES =
   /^(pods|objects|machines|reallyRunning|scores|queues|kubectl|events\.reasons)\b/;
 
-/**
- * `PART [and PART …] [for DURATION]`. A part is the name of a ready question, `PATH >= VALUE` with a path as
- * expectations have it, `event TYPE [FIELD=VALUE …] [N times]`, or `moment NAME`. Throws AskError.
- */
+/** Understands a sentence as `piecesOf` reads it. Throws AskError. */
 export function parseGoal(sentence: string): Goal {
-  const words = sentence.trim().split(/\s+/);
-  const written = words.at(-2) === 'for' ? words.splice(-2)[1] : undefined;
-  const texts = words.join(' ').split(' and ');
-  const ready = READY.filter(({ name }) => texts.includes(name));
+  const { pieces, lasts: written } = piecesOf(sentence);
+  const ready = READY.filter(({ name }) => pieces.some(({ kind }) => kind === name));
   const lasting = written ?? ready.find((one) => one.lasts !== undefined)?.lasts ?? '0s';
   const lasts = parseDuration(lasting);
   if (!(lasts <= LONGEST))
-    throw new AskError(
-      `"${lasting}" is no duration up to an hour`,
-      'write one like 500ms, 5s or 2m',
+    throw refused(
+      [`"${lasting}" is no duration up to an hour`, `한 시간 이하의 시간이 아니에요: "${lasting}"`],
+      ['write one like 500ms, 5s or 2m', '500ms, 5s, 2m처럼 쓰세요'],
     );
-  const parts = texts.map(
-    (text): Part =>
-      ready.flatMap(({ name, probe }) => (name === text ? { text, probe } : []))[0] ?? partOf(text),
-  );
+  const parts = pieces.map(partOf);
   const hasKube =
     ready.some(({ ground }) => ground === KUBERNETES) ||
     parts.some(({ path }) => OF_KUBERNETES.test(path ?? ''));
   return { parts, lasts, ready, ground: hasKube ? KUBERNETES : ETCD };
 }
 
-function partOf(text: string): Part {
-  const [first = '', second = '', ...rest] = text.split(' ');
-  if (first === 'moment' && second !== '' && rest.length === 0) {
+function partOf(piece: Piece): Part {
+  const { kind, name, sign, value } = piece;
+  const [text, ready] = [textOf(piece), readyOf(piece)];
+  if (ready !== undefined) return { text, probe: ready.probe };
+  if (kind === 'moment' && name !== '' && value === '') {
     const probe: Probe<never> = (_, { at }, { script }) => ({
-      near: (script.fired[second]?.at ?? Number.POSITIVE_INFINITY) <= at ? 1 : 0,
+      near: (script.fired[name]?.at ?? Number.POSITIVE_INFINITY) <= at ? 1 : 0,
     });
-    return { text, probe, moment: second };
+    return { text, probe, moment: name };
   }
-  if (first === 'event' && second !== '') return eventPart(text, second, rest);
-  // Labels have an equals sign within a path: a comparison between spaces comes first.
-  const [, path, sign, value] =
-    /^(\S+) (>=|<=|!=|[><=~]) (.+)$/.exec(text) ??
-    /^(\S+?)(>=|<=|!=|[><~]|=(?!.*[<>=]))(\S+)$/.exec(text) ??
-    [];
-  if (path !== undefined && sign !== undefined && value !== undefined)
-    return { text, path, probe: comparing(path, sign, literalOf(value)) };
-  const names = READY.map(({ name }) => name);
-  throw new AskError(
-    text === '' ? 'nothing is asked for' : `"${text}" is no question`,
-    `${suggestion(text, names)}; or compare a path: etcd.term >= 5`,
+  if (kind === 'event' && name !== '') return eventPart(text, name, value.match(/\S+/g) ?? []);
+  if (kind === 'path' && value !== '')
+    return { text, path: name, probe: comparing(name, sign, literalOf(value)) };
+  const names = READY.map((one) => one.name);
+  const [en, ko] = meant(text, names);
+  throw refused(
+    text === ''
+      ? ['nothing is asked for', '찾을 것이 비어 있어요']
+      : [`"${text}" is no question`, `질문으로 읽을 수 없어요: "${text}"`],
+    [`${en}; or compare a path: etcd.term >= 5`, `${ko} 또는 경로를 비교하세요: etcd.term >= 5`],
   );
 }
 
@@ -337,7 +389,13 @@ function eventPart(text: string, type: string, words: readonly string[]): Part {
     .slice(0, isCounted ? -2 : undefined)
     .map((word) => /^([\w.]+)=(.+)$/.exec(word));
   if (!(times >= 1) || pairs.includes(null))
-    throw new AskError(`"${text}" is no event`, 'write one like: event role to=leader 3 times');
+    throw refused(
+      [`"${text}" is no event`, `이벤트로 읽을 수 없어요: "${text}"`],
+      [
+        'write one like: event role to=leader 3 times',
+        '이렇게 쓰세요: event role to=leader 3 times',
+      ],
+    );
   const where = Object.fromEntries(pairs.map((pair) => [pair?.[1], literalOf(pair?.[2] ?? '')]));
   const pattern = { type, member: null, from: null, to: null, where };
   const probe: Probe<number> = (before, event, world, watched) => {
@@ -359,7 +417,13 @@ export interface Read {
 
 function comparing(path: string, sign: string, wanted: string | number | boolean): Probe<never> {
   if (/[<>]/.test(sign) && typeof wanted !== 'number')
-    throw new AskError(`${path} cannot be ${sign} "${wanted}"`, 'write a number, or use = or ~');
+    throw refused(
+      [
+        `${path} cannot be ${sign} "${wanted}"`,
+        `크기를 비교할 수 없어요: ${path} ${sign} "${wanted}"`,
+      ],
+      ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
+    );
   const readers = new WeakMap<object, PathReader>();
   return loosely<Read>((before, event, world, watched) => {
     const reader = readers.get(watched) ?? readerOf(path, watched);

@@ -15,6 +15,8 @@ interface Cast {
   readonly voters: readonly string[];
   readonly machines: readonly string[];
   readonly hasKube: boolean;
+  /** Copies of the API server, the scheduler and the controller managers. */
+  readonly components: readonly string[];
   readonly objects: <O extends KubeObject>(resource: string) => readonly O[];
 }
 
@@ -34,7 +36,7 @@ const each = (names: readonly string[], entry: (name: string) => Written) =>
 
 const nodesOf = ({ objects }: Cast) => objects('nodes').map(({ metadata }) => metadata.name);
 
-/** Nodes, where there are any: with the control plane gone for good, everything stands still and surprises nobody. */
+/** Nodes, where there are any: what strikes the control plane is a kind of its own. */
 const victims = (cast: Cast) => (cast.hasKube ? nodesOf(cast) : cast.voters);
 
 function toDeployments(entry: (one: Deployment) => Written): Mischief['ways'] {
@@ -51,6 +53,19 @@ const scaledBy = (more: number): Mischief => ({
   on: 'kubernetes',
   ways: toDeployments(({ spec }) => ({ do: 'scale', replicas: Math.max(1, spec.replicas + more) })),
 });
+
+/** Faults in a part of the control plane, and what takes them back. */
+function ofControlPlane(whom: 'voters' | 'components'): Mischief[] {
+  const undoing = { crash: `restart ${whom}`, pause: `resume ${whom}`, isolate: 'heal' };
+  const verbs = [...Object.entries(undoing), ['restart'], ['resume']];
+  return verbs.map(([verb, undone]) => ({
+    name: `${verb} ${whom}`,
+    kind: 'control-plane',
+    on: 'kubernetes',
+    ...(undone !== undefined && { undone }),
+    ways: (cast) => each(cast[whom], (target) => ({ do: verb, target })),
+  }));
+}
 
 export const MISCHIEF: readonly Mischief[] = [
   {
@@ -162,6 +177,8 @@ export const MISCHIEF: readonly Mischief[] = [
         .filter(({ metadata }) => !/^(default$|kube-)/.test(metadata.name))
         .map(({ metadata }) => ['', { do: 'delete', object: `namespace/${metadata.name}` }]),
   },
+  ...ofControlPlane('voters'),
+  ...ofControlPlane('components'),
 ];
 
 /** What of these kinds can be done in a cluster. */
@@ -173,6 +190,8 @@ export function mischiefIn({ kube, lab }: Watched['cluster'], kinds: readonly Ki
   };
   return MISCHIEF.filter(({ kind, on }) => kinds.includes(kind) && (on === undefined || can[on]));
 }
+
+const COMPONENTS = ['apiserver', 'scheduler', 'controllers', 'cloud'];
 
 /** One way to do it, counted on from the machine at which something has just happened; null = there is none now. */
 export function entryOf(
@@ -186,7 +205,11 @@ export function entryOf(
     const outcome: Partial<Pick<ObjectOutcome, 'objects'>> = outcomeOf(world, watched);
     return Object.values(outcome.objects?.[resource] ?? {}) as O[];
   };
-  const ways = mischief.ways({ voters, machines, objects, hasKube: watched.cluster.kube !== null });
+  const components = machines.filter((name) =>
+    COMPONENTS.some((kind) => world.entities.get(`${kind}/${name}`) !== undefined),
+  );
+  const hasKube = watched.cluster.kube !== null;
+  const ways = mischief.ways({ voters, machines, components, objects, hasKube });
   const first = Math.max(
     0,
     ways.findIndex(([whom]) => whom === actor),

@@ -2,10 +2,11 @@ import type { ClusterWorld, Watched } from '../components/contract';
 import { membersIn } from '../components/etcd/members';
 import { labelOfEntry } from '../components/etcd/observe';
 import { majority } from '../components/etcd/raft/commit';
-import type { RaftWitness } from '../components/etcd/raft/invariants';
+import type { RaftWitness, Violation } from '../components/etcd/raft/invariants';
 import { isUpToDate, lastIndex, lastTerm, termAt } from '../components/etcd/raft/log';
 import type { RaftLog } from '../components/etcd/raft/types';
 import type { MemberState } from '../components/etcd/types';
+import { short } from '../components/explanation';
 import type { KubeletState } from '../components/kubelet/types';
 import { isCutBetween } from '../components/network/sim/state';
 import { allocatableOf, requestsOf } from '../components/scheduler/sim/podRequests';
@@ -110,19 +111,60 @@ function peril(world: ClusterWorld, promised: Promised | undefined): number {
   return near;
 }
 
-export const brokenPromise: Probe = (before, event, world) => {
-  const { violations, committed } = world.witness as RaftWitness;
-  const [broken] = violations;
-  if (broken !== undefined) {
-    const { invariant, message } = broken;
+/** Who has given whom a vote; a candidate gives its own to itself. */
+interface Ballot {
+  readonly term: number;
+  readonly voter: string;
+  readonly candidate: string;
+}
+
+function ballotsIn({ to, notes }: SimEvent): Ballot[] {
+  return notes.flatMap(({ reason, data }) => {
+    const isOwn = reason === 'role' && data.to === 'candidate';
+    if (!isOwn && !(reason === 'vote' && data.granted === true && data.pre !== true)) return [];
+    const voter = short(to);
+    return { term: Number(data.term), voter, candidate: isOwn ? voter : String(data.to) };
+  });
+}
+
+/** The witness knows what contradicts what; a reader also wants to know who has done it, or which write it is. */
+function brokenWords(
+  { invariant, message }: Violation,
+  { committed, leaders }: RaftWitness,
+  ballots: readonly Ballot[],
+  { to, notes }: SimEvent,
+): Bilingual {
+  const term = Number(notes.find(({ reason }) => reason === 'role')?.data.term);
+  const [earlier, later] = [leaders[term]?.id, short(to)];
+  if (invariant === 'Election Safety') {
+    const [one = [], other = []] = [earlier, later].map((id) =>
+      ballots.flatMap((cast) => (cast.term === term && cast.candidate === id ? cast.voter : [])),
+    );
+    const twice = one.find((voter) => other.includes(voter));
+    if (twice !== undefined)
+      return {
+        en: `${message}: ${twice} has voted for both (${invariant})`,
+        ko: `임기 ${term}의 리더가 둘이에요(${earlier}, ${later}). ${twice}의 표가 양쪽에 다 갔어요 (${invariant})`,
+      };
+  }
+  if (invariant === 'Leader Completeness' && committed.last) {
+    const write = labelOfEntry(committed.last);
     return {
-      near: 1,
-      says: { en: `${message} (${invariant})`, ko: `${invariant} 위반: ${message}` },
+      en: `${message}${write && `, the write ${write}`} (${invariant})`,
+      ko: `임기 ${term}의 리더 ${later}에게 커밋된 ${committed.length}번 항목${write && `(${write})`}이 없어요 (${invariant})`,
     };
   }
-  if (!movesRaft(event)) return before;
-  const newest = committed.last ?? undefined;
-  return { near: peril(world, newest && { index: committed.length, term: newest.term }) };
+  return { en: `${message} (${invariant})`, ko: `${invariant} 위반: ${message}` };
+}
+
+export const brokenPromise: Probe<readonly Ballot[]> = (before, event, world) => {
+  const witness = world.witness as RaftWitness;
+  const [broken] = witness.violations;
+  if (before.near === 1 || (broken === undefined && !movesRaft(event))) return before;
+  const memory = [...(before.memory ?? []), ...ballotsIn(event)];
+  if (broken !== undefined) return { near: 1, says: brokenWords(broken, witness, memory, event) };
+  const { last, length } = witness.committed;
+  return { near: peril(world, last ? { index: length, term: last.term } : undefined), memory };
 };
 
 export const twoLeaders: Probe = (before, event, world) => {

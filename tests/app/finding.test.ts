@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Scout, SearchParty, type Standing } from '../../src/app/finding/searchParty';
 import { sentenceOfPieces, sentenceOfText, understand, wishOf } from '../../src/app/finding/wish';
-import { searchOf } from '../../src/search/expedition';
+import { searchOf } from '../../src/search/question';
 
 describe('a search party', () => {
   const [size = 0] = searchOf({ goal: 'two-leaders' }).expeditions;

@@ -195,7 +195,8 @@ async function leaveAndReturn(page: Page): Promise<number> {
       localStorage.setItem('stood', document.documentElement.dataset.time ?? ''),
     );
   });
-  await page.goto('/icon.svg');
+  // For a file of this origin that names no icon the browser would ask for /favicon.ico, in vain.
+  await page.goto('data:text/html,elsewhere');
   await page.goBack({ waitUntil: 'commit' });
   await begun(page);
   await ready(page);

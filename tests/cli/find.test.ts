@@ -11,8 +11,9 @@ import type { Command } from '../../src/cli/io';
 import { sim } from '../../src/cli/sim';
 import type { Pod } from '../../src/kube/types';
 import { formatLink } from '../../src/link/link';
-import { type Ask, explore, type Report, searchOf } from '../../src/search/expedition';
+import { explore, type Report } from '../../src/search/expedition';
 import { READY } from '../../src/search/goals';
+import { type Ask, searchOf } from '../../src/search/question';
 import { KubeCluster } from '../support/kubeCluster';
 
 const FULL = process.env.ORRERY_FULL === '1';

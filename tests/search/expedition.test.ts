@@ -5,15 +5,10 @@ import { shippedIds } from '../../src/cli/input';
 import { fingerprintOf } from '../../src/player/inquiry';
 import { lookUp, outcomeOf } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
-import {
-  type Ask,
-  explore,
-  type Report,
-  RULES,
-  type Shown,
-  searchOf,
-} from '../../src/search/expedition';
+import { RULES } from '../../src/scenario/schema';
+import { explore, type Report, type Shown } from '../../src/search/expedition';
 import { parseGoal, READY, type Written } from '../../src/search/goals';
+import { type Ask, searchOf } from '../../src/search/question';
 import { historyFor } from '../support/parts';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -87,6 +82,36 @@ describe('a broken promise', () => {
     expectShrunk(best);
   });
 
+  it.runIf(IS_FULL)(
+    'is sought again where leaving deeds out ends at more than five',
+    LONG,
+    async () => {
+      const search = searchOf({
+        goal: 'broken-promise',
+        off: ['persistBeforeAnswer'],
+        deeds: 10,
+        budget: 6_000,
+      });
+      const { best, deedsBefore } = await explore(search, 10);
+      expect(deedsBefore).toBeGreaterThan(5);
+      expectShrunk(best);
+    },
+  );
+
+  it('says who has voted twice', async () => {
+    const { best } = await first({ goal: 'broken-promise', off: ['oneVotePerTerm'] });
+    const [, one, other, voter] =
+      /^(e\d) and (e\d) both lead .*: (e\d) has voted for both/.exec(best.says?.en ?? '') ?? [];
+    const given = [...played(best.document).history.all()]
+      .slice(0, best.step)
+      .filter(({ to }) => to === `etcd/${voter}`)
+      .flatMap(({ notes }) => notes)
+      .filter(({ reason, data }) => reason === 'vote' && data.granted === true && data.pre !== true)
+      .map(({ data }) => data.to);
+    expect([voter, ...given]).toEqual(expect.arrayContaining([one, other]));
+    expect(best.says?.ko).toContain(`${voter}의 표`);
+  });
+
   it('is not found with all rules on; the nearest run is handed back', async () => {
     const { best, runs } = await first({ goal: 'broken-promise', budget: 40 });
     expect([runs, best.near > 0, best.near < 1]).toEqual([40, true, true]);
@@ -148,6 +173,31 @@ describe('a search', () => {
     expect((await first({ goal: 'too-many-pods', document: two, budget: 1 })).best.near).toBe(0);
   });
 
+  it('strikes the control plane of Kubernetes where etcd is asked about, and only there', () => {
+    const document = { cluster: { nodes: 2 } };
+    const kinds = (goal: string) => searchOf({ goal, document }).kinds;
+    for (const goal of ['two-leaders', 'etcd.term > 2'])
+      expect(kinds(goal)).toEqual(['control-plane']);
+    expect(kinds('pods.pending > 2')).not.toContain('control-plane');
+  });
+
+  it.runIf(IS_FULL).each<[Ask, RegExp]>([
+    [
+      {
+        goal: 'two-leaders',
+        document: { until: '40s', cluster: { nodes: 2, etcd: { members: 3 } } },
+      },
+      /^e\d$/,
+    ],
+    [{ goal: 'pending-with-room', kinds: ['control-plane'] }, /^(?!node)/],
+  ])('finds what a fault of the control plane does: %j', LONG, async (asked, whom) => {
+    const { best } = await first(asked);
+    expect([best.near, best.deeds]).toMatchObject([
+      1,
+      [{ action: { target: expect.stringMatching(whom) } }],
+    ]);
+  });
+
   it('says which path has led nowhere', async () => {
     const { blind } = await first({
       goal: 'etcd.members.e9.term > 3 and etcd.term > 0',
@@ -171,6 +221,11 @@ describe('a search', () => {
     [{ goal: 'no-write', settings: { 'cluster.etcd.members': [99] } }, /cluster\.etcd\.members/],
   ])('refuses %j', async (wrong, said) => {
     await expect(first(wrong)).rejects.toThrow(said);
+    // What the reader of documents says is English only.
+    if (wrong.settings === undefined)
+      await expect(first(wrong)).rejects.toMatchObject({
+        refusal: { problem: { ko: expect.stringMatching(/[가-힣]/) } },
+      });
   });
 
   it('can be asked what each lesson asks at its end', LONG, async () => {

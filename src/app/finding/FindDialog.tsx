@@ -1,11 +1,12 @@
 import './finding.css';
 import { type FormEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
-import type { Refusal } from '../../player/scouting';
 import { newWorker } from '../../player/workerPlayer';
+import { MOST } from '../../scenario/schema';
 import { parseScenario } from '../../scenario/yaml';
-import { type Ask, MOST } from '../../search/expedition';
-import type { Written } from '../../search/goals';
+import type { Refusal, Written } from '../../search/goals';
+import { readyOf } from '../../search/goals';
+import type { Ask } from '../../search/question';
 import { changeView } from '../../store/store';
 import { printNumber } from '../../ui/narration';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
@@ -16,7 +17,7 @@ import { texts } from './findTexts';
 import { GoalSentence } from './GoalSentence';
 import { Leeway } from './Leeway';
 import { SearchParty, type Standing } from './searchParty';
-import { isAskedHere, readyOf, understand, type Wish, wishOf } from './wish';
+import { isAskedHere, understand, type Wish, wishOf } from './wish';
 
 /** "Find me a run where …": the question, the search for it, and what has come of that. */
 
@@ -127,7 +128,11 @@ function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
       />
       <Leeway wish={wish} understood={understood} isHere={isHere} onChange={change} />
       <div role="alert" className="find-wrong">
-        {isHere && staged === 'failed' && <Wrong problem={words.unread} remedy="" />}
+        {isHere && staged === 'failed' && (
+          <p>
+            <b>{words.unread}</b>
+          </p>
+        )}
         {/* A blank that is not filled yet is no mistake. */}
         {'problem' in ask && !isWaiting && (isTried || !isUnfinished) && <Wrong {...ask} />}
       </div>
@@ -178,12 +183,12 @@ function useStagedDocument(isWanted: boolean): Written | 'coming' | 'failed' {
   return document;
 }
 
-/** The search speaks English, as the reader of scenarios does. */
 function Wrong({ problem, remedy }: Refusal) {
+  const lang = useOrreryState(({ view }) => view.lang);
   return (
     <p>
-      <b>{problem}</b>
-      {remedy !== '' && `; ${remedy}`}
+      <b>{problem[lang]}</b>
+      {remedy[lang] !== '' && `${lang === 'ko' ? ' —' : ';'} ${remedy[lang]}`}
     </p>
   );
 }

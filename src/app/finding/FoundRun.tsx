@@ -1,7 +1,8 @@
 import { type MouseEvent, type ReactNode, useMemo } from 'react';
 import { tellAction } from '../../components/list';
 import { formatLink } from '../../link/link';
-import { linkOfShown, RULES, type Shown, summarised } from '../../search/expedition';
+import { RULES } from '../../scenario/schema';
+import { linkOfShown, type Shown, summarised } from '../../search/expedition';
 import type { Written } from '../../search/goals';
 import { changeView } from '../../store/store';
 import type { Lang } from '../../store/view';

@@ -2,19 +2,11 @@ import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 're
 import { happenings } from '../../components/list';
 import type { Reply, Request } from '../../player/wire';
 import { newWorker } from '../../player/workerPlayer';
-import type { Search } from '../../search/expedition';
-import { COMPARISONS, READY, type Written } from '../../search/goals';
+import { COMPARISONS, type Piece, pieceOf, READY, readyOf, type Written } from '../../search/goals';
+import type { Search } from '../../search/question';
 import { useOrreryState } from '../../ui/orrery';
 import { texts } from './findTexts';
-import {
-  ANYTHING,
-  type Piece,
-  pieceOf,
-  readyOf,
-  type Sentence,
-  sentenceOfPieces,
-  sentenceOfText,
-} from './wish';
+import { ANYTHING, type Sentence, sentenceOfPieces, sentenceOfText } from './wish';
 
 /** The question as one sentence with blanks, and as the text that says the same. */
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { RULES, type Search } from '../../search/expedition';
-import { KINDS } from '../../search/goals';
+import { KINDS, RULES } from '../../scenario/schema';
 import { mischiefIn } from '../../search/mischief';
+import type { Search } from '../../search/question';
 import { printNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
 import { texts as acting } from '../acting/texts';

@@ -1,7 +1,8 @@
-import type { Refusal, Scouted } from '../../player/scouting';
+import type { Scouted } from '../../player/scouting';
 import type { Reply, Request } from '../../player/wire';
-import { type Ask, byWorth, type Report, searchOf } from '../../search/expedition';
-import type { Written } from '../../search/goals';
+import { byWorth, type Report } from '../../search/expedition';
+import type { Refusal, Written } from '../../search/goals';
+import { type Ask, searchOf } from '../../search/question';
 
 /** Deals the expeditions of a search to workers, and tells what one machine would that made them one after another. */
 

@@ -1,28 +1,21 @@
 import { parse, stringify } from 'yaml';
-import type { Refusal } from '../../player/scouting';
 import type { Closing } from '../../scenario/types';
-import { type Ask, type Search, searchOf } from '../../search/expedition';
 import {
   AskError,
-  COMPARISONS,
   type Kind,
+  type Piece,
+  piecesOf,
   READY,
+  type Refusal,
+  readyOf,
+  refused,
   type Settings,
+  textOf,
   type Written,
 } from '../../search/goals';
+import { type Ask, type Search, searchOf } from '../../search/question';
 
 /** A question as it is typed, with whatever is still wrong in it, and the way from there to the search's `Ask`. */
-
-/** One part of the sentence. */
-export interface Piece {
-  /** `path`, `event`, `moment`, or the name of a ready question. */
-  readonly kind: string;
-  /** Of the path, the event or the moment. */
-  readonly name: string;
-  readonly sign: string;
-  /** What a path is compared with, or what else is said of an event. */
-  readonly value: string;
-}
 
 export interface Sentence {
   readonly pieces: readonly Piece[];
@@ -52,41 +45,17 @@ export interface Setting {
   readonly values: string;
 }
 
-export const pieceOf = (kind: string): Piece => ({ kind, name: '', sign: '>=', value: '' });
-
-export const readyOf = ({ kind }: Piece) => READY.find(({ name }) => name === kind);
-
 export function sentenceOfPieces(pieces: readonly Piece[], lasts: string | null): Sentence {
-  const texts = pieces.map(({ kind, name, sign, value }) => {
-    const words = kind !== 'path' ? [kind, name, value] : value ? [name, sign, value] : [name];
-    return words.join(' ').trim();
-  });
   // Whoever writes no unit means seconds.
   const duration = lasts?.replaceAll(' ', '').replace(/\d$/, '$&s');
-  return { pieces, lasts, text: texts.join(' and ') + (duration ? ` for ${duration}` : '') };
+  return {
+    pieces,
+    lasts,
+    text: pieces.map(textOf).join(' and ') + (duration ? ` for ${duration}` : ''),
+  };
 }
 
-/** Takes any text: what is no part yet stands as a path. */
-export function sentenceOfText(text: string): Sentence {
-  const words = text.trim().split(/\s+/);
-  const lasts = words.at(-2) === 'for' ? (words.splice(-2)[1] ?? null) : null;
-  return { text, lasts, pieces: words.join(' ').split(' and ').map(pieceIn) };
-}
-
-const SIGN = COMPARISONS.join('|');
-
-function pieceIn(text: string): Piece {
-  if (READY.some(({ name }) => name === text)) return pieceOf(text);
-  const [kind = '', name = '', ...rest] = text.split(' ');
-  if (kind === 'event' || kind === 'moment')
-    return { ...pieceOf(kind), name, value: rest.join(' ') };
-  // Labels have an equals sign within a path: a comparison between spaces comes first.
-  const [, path = text, sign = '>=', value = ''] =
-    new RegExp(`^(\\S+) (${SIGN}) (.+)$`).exec(text) ??
-    new RegExp(`^(\\S*[^\\s<>!])(${SIGN})([^\\s=]+)$`).exec(text) ??
-    [];
-  return { kind: 'path', name: path, sign, value };
-}
+export const sentenceOfText = (text: string): Sentence => ({ text, ...piecesOf(text) });
 
 export function valuesText(values: readonly unknown[]): string {
   const options = { collectionStyle: 'flow', lineWidth: 0, flowCollectionPadding: false } as const;
@@ -163,7 +132,7 @@ function refusing<T>(make: () => T): T | Refusal {
   try {
     return make();
   } catch (error) {
-    if (error instanceof AskError) return { problem: error.problem, remedy: error.remedy };
+    if (error instanceof AskError) return error.refusal;
     throw error;
   }
 }
@@ -171,7 +140,10 @@ function refusing<T>(make: () => T): T | Refusal {
 function numberIn(name: string, text: string): number {
   const digits = text.replace(/[\s,]/g, '');
   if (/^\d{1,10}$/.test(digits)) return Number(digits);
-  throw new AskError(`${name} cannot be "${text}"`, 'write a whole number');
+  throw refused(
+    [`${name} cannot be "${text}"`, `쓸 수 없는 값이에요: ${name} "${text}"`],
+    ['write a whole number', '정수를 쓰세요'],
+  );
 }
 
 function valuesIn(path: string, text: string): unknown[] {
@@ -181,5 +153,8 @@ function valuesIn(path: string, text: string): unknown[] {
   } catch {
     // The parser's own words are about brackets that nobody has typed.
   }
-  throw new AskError(`${path}: "${text}" is no list of values`, 'write them with commas: 3, 5');
+  throw refused(
+    [`${path}: "${text}" is no list of values`, `${path}: 값의 목록이 아니에요: "${text}"`],
+    ['write them with commas: 3, 5', '쉼표로 나눠 쓰세요: 3, 5'],
+  );
 }

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Ask, OnRun, Report } from '../../search/expedition';
+import type { OnRun, Report } from '../../search/expedition';
 import { AskError } from '../../search/goals';
+import type { Ask } from '../../search/question';
 import type { Said } from './explorer';
 
 /** Who makes the expeditions of a search, and how they are dealt out. */
@@ -30,7 +31,7 @@ export function inThread(ask: Ask): Explorer {
         hear = (said) => {
           if ('progress' in said) onRun(said.progress);
           else if ('report' in said) resolve(said.report);
-          else reject(new AskError(said.problem, said.remedy));
+          else reject(new AskError(said));
         };
         failed.catch(reject);
         worker.postMessage(number);

@@ -1,12 +1,13 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { explore, type OnRun, type Report, searchOf } from '../../search/expedition';
-import { AskError } from '../../search/goals';
+import { explore, type OnRun, type Report } from '../../search/expedition';
+import { AskError, type Refusal } from '../../search/goals';
+import { searchOf } from '../../search/question';
 
 /** A thread of `npm run find`: it is born with the question, and makes each expedition whose number it is sent. */
 export type Said =
   | { readonly progress: Parameters<OnRun>[0] }
   | { readonly report: Report }
-  | Pick<AskError, 'problem' | 'remedy'>;
+  | Refusal;
 
 const search = searchOf(workerData);
 const say = (said: Said) => parentPort?.postMessage(said);
@@ -17,6 +18,6 @@ parentPort?.on('message', async (number: number) => {
   } catch (error) {
     // An error loses its class on the way to another thread.
     if (!(error instanceof AskError)) throw error;
-    say({ problem: error.problem, remedy: error.remedy });
+    say(error.refusal);
   }
 });

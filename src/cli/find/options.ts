@@ -4,8 +4,9 @@ import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
 import { suggestion } from '../../components/suggest';
 import { parseDuration, writtenDuration } from '../../components/values';
-import { type Ask, MOST, RULES } from '../../search/expedition';
-import { COMPARISONS, KINDS, READY, type Settings } from '../../search/goals';
+import { KINDS, MOST, RULES } from '../../scenario/schema';
+import { COMPARISONS, READY, type Settings } from '../../search/goals';
+import type { Ask } from '../../search/question';
 
 /** The words after `npm run find`. */
 

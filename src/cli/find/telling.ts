@@ -1,6 +1,7 @@
 import { verbOf } from '../../components/list';
 import { ENGINE, formatLink } from '../../link/link';
-import { linkOfShown, type Report, type Search, type Shown } from '../../search/expedition';
+import { linkOfShown, type Report, type Shown } from '../../search/expedition';
+import type { Search } from '../../search/question';
 import type { Options } from './options';
 
 /** What `npm run find` prints. Nothing in it tells how long it took or who did it: the same call gives the same text. */

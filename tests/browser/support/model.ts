@@ -3,4 +3,5 @@ export { formatLink } from '../../../src/link/link';
 export { historyOf } from '../../../src/player/history';
 export { readDocument } from '../../../src/scenario/read';
 export { parseScenario } from '../../../src/scenario/yaml';
-export { explore, linkOfShown, searchOf } from '../../../src/search/expedition';
+export { explore, linkOfShown } from '../../../src/search/expedition';
+export { searchOf } from '../../../src/search/question';
