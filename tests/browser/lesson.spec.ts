@@ -281,6 +281,18 @@ test('a guess is kept through a reload, and its reason stands where it was wrong
   await expect(page.locator('.option[aria-pressed="true"]')).toContainText('Five');
 });
 
+test('answered options follow the stage when the window changes', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await toTheEndOf(page, 3);
+  await expect(page.locator('.option')).toHaveCount(3);
+  await page.keyboard.press('2');
+  await expect(page.locator('.option.was')).toBeVisible();
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const left = async () => (await page.locator('.option.was').boundingBox())?.x;
+  await expect.poll(left).toBeGreaterThan(1366 / 2);
+  expect(await faultsOf(page)).toEqual([]);
+});
+
 test('E looks closer at the same instant and the same thing, and comes back', async ({ page }) => {
   await toTheEndOf(page, 4);
   await page.locator('[data-entity="etcd/e3"] .body').click();

@@ -234,11 +234,16 @@ function useHanging(
   const [place, setPlace] = useState<Hanging | null>(null);
   /** Nothing was there to hang them on when they were placed. */
   const isLoose = useRef(true);
+  /** The stage for which they were placed. */
+  const placedFor = useRef('');
   const latest = useRef(around);
   latest.current = around;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for everything that is measured.
   useLayoutEffect(() => {
     let frame = 0;
+    const { width, height } = latest.current.stage;
+    const isResized = placedFor.current !== `${width} ${height}`;
+    placedFor.current = `${width} ${height}`;
     function look(): void {
       const target = at === '' ? null : thingAt(stage.current, at);
       // The figure's code may still be on its way.
@@ -253,7 +258,7 @@ function useHanging(
       );
       const isThing = at.includes('/');
       const next = hang({ ...latest.current, target, isThing, others, things, heights, gap });
-      const stays = isAnswered && !isLoose.current;
+      const stays = isAnswered && !isLoose.current && !isResized;
       isLoose.current = at !== '' && target === null;
       // A reason makes the list longer.
       const lowest = latest.current.stage.height - heights.reduce((sum, one) => sum + one + gap, 0);

@@ -96,7 +96,8 @@ export function layoutStage(input: StageInput): StagedRing {
   const gone = world.members.filter(({ membership }) => seats !== null && membership === 'none');
   const isShown = ({ id }: { readonly id: string }) =>
     show.has('removed') || gone.every((one) => one.id !== id);
-  const ground = groundOf(world, size, isNarrow ? room.height : size.height, centre, axes, circles);
+  const bodies = circles.map((one) => ({ ...one, hasDisk: show.has('disks') }));
+  const ground = groundOf(world, size, isNarrow ? room.height : size.height, centre, axes, bodies);
   const counts = [
     ...(show.has('majority') ? countsOf(world, circles, plan, texts) : []),
     ...rulesOf(input, plan),
@@ -332,9 +333,9 @@ function linksOf(
 /** Half the width of the band that a cut leaves. */
 const HALF_GAP = 12;
 
-type Disc = Point & { readonly r: number };
+type Disc = Point & { readonly r: number; readonly hasDisk?: boolean };
 
-/** In a small ring the band gives way to members and, if it can, to the values above them: it moves and narrows. */
+/** In a small ring the band gives way to members and, if it can, to their values and disks: it moves and narrows. */
 function bandOf(line: CutLine, members: readonly Disc[]): { line: CutLine; half: number } {
   const clear = 4;
   const free = (side: CutLine, marksOf: (member: Disc) => Disc[]) =>
@@ -344,8 +345,10 @@ function bandOf(line: CutLine, members: readonly Disc[]): { line: CutLine; half:
         .flatMap(marksOf)
         .map((one) => distance(side, one) - one.r - clear),
     );
-  const withValue = (one: Disc) => [one, { x: one.x, y: one.y - one.r - 20, r: 18 }];
-  for (const marksOf of [withValue, (one: Disc) => [one]]) {
+  const withDisk = (one: Disc) =>
+    one.hasDisk ? [one, { x: one.x, y: one.y + 2.3 * one.r, r: 0.7 * one.r }] : [one];
+  const withValue = (one: Disc) => [...withDisk(one), { x: one.x, y: one.y - one.r - 20, r: 18 }];
+  for (const marksOf of [withValue, withDisk, (one: Disc) => [one]]) {
     const [ahead, behind] = [free(line, marksOf), free(opposite(line), marksOf)];
     const half = Math.min(HALF_GAP, (ahead + behind) / 2);
     if (half < HALF_GAP / 2) continue;
@@ -501,15 +504,25 @@ function votesOf(
 }
 
 /** The rules that the lesson switches, as they stand now: in a corner that members and clients leave free. */
-function rulesOf({ world, show, room, texts }: StageInput, { isNarrow }: Plan): CountMark[] {
+function rulesOf(
+  { world, show, room, texts }: StageInput,
+  { isNarrow, centre, radius }: Plan,
+): CountMark[] {
+  // With disks the first member's client stands in the upper corner. The lower one is narrow: two lines.
+  const isLow = show.has('disks');
+  const top = isLow ? centre.y + radius / 2 + 20 : room.y + (isNarrow ? 22 : 30);
   return (['preVote', 'ownTermCommit', 'persistBeforeAnswer'] as const)
     .filter((rule) => show.has(rule))
-    .map((rule, i) => ({
-      id: rule,
+    .flatMap((rule) => {
+      const text = texts.stage.rule(rule, world.lamp?.rules[rule] === true);
+      const lines = isLow ? text.replace(' ', '\n').split('\n') : [text];
+      return lines.map((line, i) => ({ id: i === 0 ? rule : `${rule} ${i}`, text: line }));
+    })
+    .map((line, i) => ({
+      ...line,
       x: room.x + room.width,
-      y: room.y + (isNarrow ? 22 : 30) + 26 * i,
+      y: top + 26 * i,
       anchor: 'end',
-      text: texts.stage.rule(rule, world.lamp?.rules[rule] === true),
       tone: 'strong',
     }));
 }
