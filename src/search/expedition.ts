@@ -36,6 +36,8 @@ export interface Shown {
   /** What the search has added to the timeline, and what it has set otherwise, rules included. */
   readonly deeds: readonly UserAction[];
   readonly settings: Written;
+  /** What its timeline had done by then anyway; null = that is long, or waits for conditions. */
+  readonly given: readonly UserAction[] | null;
   /** 1 = it shows what was asked for; else only its order among others of the same search means anything. */
   readonly near: number;
 }
@@ -375,9 +377,11 @@ class Expedition {
     if (there.at !== peak.at)
       throw new Error('a run that was found plays otherwise from its document');
     const { at, step, about, near } = peak;
-    const deeds = scenario.timeline
-      .slice(own.length)
-      .map(({ at, action }) => ({ at: at ?? 0, action }));
+    const timed = scenario.timeline.map(({ at, action }) => ({ at: at ?? 0, action }));
+    const deeds = timed.slice(own.length);
+    const before = timed.slice(0, own.length).filter((one) => one.at <= at);
+    const isTold = before.length <= FEW && scenario.timeline.every((one) => one.at !== null);
+    const given = isTold ? before : null;
     const settings = Object.fromEntries(
       Object.entries(plan.settings).filter(
         ([path, value]) => value !== lookUp(this.search.document, path),
@@ -391,10 +395,27 @@ class Expedition {
       ([path, value]) => `${path}: ${JSON.stringify(value)}`,
     );
     return summarised(
-      { document, at, step, about, near, says, fingerprint, deeds, settings },
+      { document, at, step, about, near, says, fingerprint, deeds, given, settings },
       () => changed,
     );
   }
+}
+
+/** As the page's clock shows it. */
+export const secondsOf = (at: Micros) => `${(Math.floor(at / 1_000) / 1_000).toFixed(3)} s`;
+
+const ANYWAY = { en: 'part of the scenario', ko: '원래 시나리오에 있는 일' };
+
+/** All that is done in a run up to its instant, in order: a stuck rollout makes no sense without the update. */
+export function storyOf({ given, deeds }: Shown, lang: keyof Bilingual) {
+  const line = ({ at, action }: UserAction, isGiven: boolean) => {
+    const words = tellAction(action, lang);
+    return { at, isGiven, words: isGiven ? `${words} (${ANYWAY[lang]})` : words };
+  };
+  return [
+    ...(given ?? []).map((one) => line(one, true)),
+    ...deeds.map((one) => line(one, false)),
+  ].sort((a, b) => a.at - b.at);
 }
 
 /** Whoever opens its link reads there what is set otherwise, what was done and what came of it, a line for each. */
@@ -402,13 +423,12 @@ export function summarised(
   shown: Shown,
   settings: (lang: keyof Bilingual) => readonly string[],
 ): Shown {
-  const { document, deeds, at, says } = shown;
-  const time = (micros: number) => `${(Math.floor(micros / 1_000) / 1_000).toFixed(3)} s`;
+  const { document, at, says } = shown;
   const told = (lang: keyof Bilingual) =>
     [
       ...settings(lang),
-      ...deeds.map((deed) => `${time(deed.at)}: ${tellAction(deed.action, lang)}`),
-      ...(says === null ? [] : [`${time(at)}: ${says[lang]}`]),
+      ...storyOf(shown, lang).map((line) => `${secondsOf(line.at)}: ${line.words}`),
+      ...(says === null ? [] : [`${secondsOf(at)}: ${says[lang]}`]),
     ]
       .join('\n')
       // As long as a document may have it.

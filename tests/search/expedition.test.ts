@@ -198,6 +198,24 @@ describe('a search', () => {
     ]);
   });
 
+  it('tells what the scenario does by itself, too, as far as it has happened', async () => {
+    const timeline = [
+      { at: '1ms', do: 'crash', target: 'e1' },
+      { at: '9s', do: 'heal' },
+    ];
+    const { best } = await first({
+      goal: 'no-write for 2s',
+      document: { until: '10s', timeline },
+      kinds: ['crashes'],
+      budget: 40,
+    });
+    const lines = String(lookUp(best.document, 'metadata.summary.en')).split('\n');
+    expect(lines.filter((line) => line.includes('part of the scenario'))).toEqual([
+      '0.001 s: stop e1 (part of the scenario)',
+    ]);
+    expect(best.deeds).toHaveLength(1);
+  });
+
   it('says which path has led nowhere', async () => {
     const { blind } = await first({
       goal: 'etcd.members.e9.term > 3 and etcd.term > 0',

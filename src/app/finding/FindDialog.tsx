@@ -256,13 +256,11 @@ function Outcome({ kept }: { readonly kept: StoreApi<Kept> }) {
         </label>
       )}
       {standing.is === 'found' ? (
-        <FoundRun ground={party.ground} shown={standing.report.best}>
+        <FoundRun shown={standing.report.best}>
           {button(words.lookAgain, () => party.goOn())}
         </FoundRun>
       ) : last !== undefined ? (
-        <FoundRun ground={party.ground} shown={last.best}>
-          {widen}
-        </FoundRun>
+        <FoundRun shown={last.best}>{widen}</FoundRun>
       ) : (
         standing.is !== 'refused' && (
           <p className="find-buttons">

@@ -1,9 +1,7 @@
 import { type MouseEvent, type ReactNode, useMemo } from 'react';
-import { tellAction } from '../../components/list';
 import { formatLink } from '../../link/link';
 import { RULES } from '../../scenario/schema';
-import { linkOfShown, type Shown, summarised } from '../../search/expedition';
-import type { Written } from '../../search/goals';
+import { linkOfShown, type Shown, storyOf, summarised } from '../../search/expedition';
 import { changeView } from '../../store/store';
 import type { Lang } from '../../store/view';
 import { printTime } from '../../ui/narration';
@@ -16,20 +14,18 @@ import { valuesText } from './wish';
 
 interface Props {
   readonly shown: Shown;
-  /** The document that it was made of. */
-  readonly ground: Written;
   /** Further buttons. */
   readonly children: ReactNode;
 }
 
 /** A run that the search hands back, in words, and the ways into it. */
-export function FoundRun({ shown, ground, children }: Props) {
+export function FoundRun({ shown, children }: Props) {
   const { store, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
   const link = useMemo(
-    () => linkOfShown(summarised(shown, (said) => circumstances(shown, ground, said))),
-    [shown, ground],
+    () => linkOfShown(summarised(shown, (said) => circumstances(shown, said))),
+    [shown],
   );
   const url = useUrl(link);
   const [copying, copy] = useCopy();
@@ -50,17 +46,17 @@ export function FoundRun({ shown, ground, children }: Props) {
 
   return (
     <>
-      {circumstances(shown, ground, lang).map((line) => (
+      {circumstances(shown, lang).map((line) => (
         <p key={line} className="find-means">
           {line}
         </p>
       ))}
       {deeds.length === 0 && shown.near === 1 && <p className="find-means">{words.noDeeds}</p>}
       <ol className="find-deeds">
-        {deeds.map(({ at, action }, i) => (
+        {storyOf(shown, lang).map(({ at, words, isGiven }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two deeds may be the same, and none ever moves
-          <li key={i}>
-            <span className="mono">{printTime(at)}</span> {tellAction(action, lang)}
+          <li key={i} data-given={isGiven || undefined}>
+            <span className="mono">{printTime(at)}</span> {words}
           </li>
         ))}
         <li>
@@ -82,16 +78,17 @@ export function FoundRun({ shown, ground, children }: Props) {
 }
 
 /** What it has otherwise than the document that it was made of, as lines. */
-function circumstances({ document, deeds, settings }: Shown, ground: Written, lang: Lang) {
+function circumstances({ document, given, settings }: Shown, lang: Lang) {
   const words = texts[lang];
   const off = RULES.filter((rule) => settings[`cluster.etcd.rules.${rule}`] === false);
   const others = Object.entries(settings)
     .filter(([path]) => !off.some((rule) => path.endsWith(`.rules.${rule}`)))
     .map(([path, value]) => `${settingName(path, lang)}: ${valueWords(value, lang)}`);
-  const hasOwn = deeds.length > 0 && Array.isArray(ground.timeline) && ground.timeline.length > 0;
   return [
     ...off.map((rule) => `${words.without} ${acting[lang].rule[rule]}`),
-    [...others, words.seed(String(document.seed)), ...(hasOwn ? [words.besides] : [])].join(' · '),
+    [...others, words.seed(String(document.seed)), ...(given === null ? [words.besides] : [])].join(
+      ' · ',
+    ),
   ];
 }
 

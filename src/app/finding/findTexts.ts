@@ -44,7 +44,7 @@ const en = {
   asText: 'As text',
   vary: 'What may vary',
   summary: (where: string, deeds: number, budget: string) =>
-    `${where} · up to ${deeds} ${deeds === 1 ? 'fault' : 'faults'} · ${budget} runs`,
+    `${where} · up to ${deeds} ${deeds === 1 ? 'deed' : 'deeds'} · ${budget} runs`,
   rulesOff: (count: number) => `${count} ${count === 1 ? 'rule' : 'rules'} off`,
   where: 'Where',
   plain: 'a plain cluster',
@@ -148,7 +148,7 @@ const ko: typeof en = {
   removeLasts: '지속 시간 빼기',
   asText: '텍스트로',
   vary: '바꿔 볼 것',
-  summary: (where, deeds, budget) => `${where} · 장애 ${deeds}개까지 · ${budget}번 실행`,
+  summary: (where, deeds, budget) => `${where} · 행동 ${deeds}개까지 · ${budget}번 실행`,
   rulesOff: (count) => `규칙 ${count}개 끔`,
   where: '어디서',
   plain: '기본 클러스터',

@@ -1,7 +1,7 @@
 import type { Scouted } from '../../player/scouting';
 import type { Reply, Request } from '../../player/wire';
 import { byWorth, type Report } from '../../search/expedition';
-import type { Refusal, Written } from '../../search/goals';
+import type { Refusal } from '../../search/goals';
 import { type Ask, searchOf } from '../../search/question';
 
 /** Deals the expeditions of a search to workers, and tells what one machine would that made them one after another. */
@@ -27,8 +27,6 @@ export type Scout = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'on
 export class SearchParty {
   /** What it has told as found, in order. */
   readonly finds: Report[] = [];
-  /** The document that its runs are made of. */
-  readonly ground: Written;
   private expeditions: readonly number[];
   private readonly reports = new Map<number, Report>();
   private readonly underWay = new Map<number, Scouted>();
@@ -43,9 +41,7 @@ export class SearchParty {
     private readonly crew: { readonly size: number; readonly hire: () => Scout },
     private readonly tell: (standing: Standing) => void,
   ) {
-    const { document, expeditions } = searchOf(ask);
-    this.ground = document;
-    this.expeditions = expeditions;
+    this.expeditions = searchOf(ask).expeditions;
   }
 
   get budget(): number {

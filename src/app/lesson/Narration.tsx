@@ -156,7 +156,10 @@ function StepDots({ index, total }: { index: number; total: number }) {
 function Lines({ lang, text }: { readonly lang: string; readonly text: string }) {
   return (
     <p lang={lang} className={text.includes('\n') ? 'lines' : undefined}>
-      {text}
+      {text.split('\n').map((line, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two lines may be the same, and none ever moves
+        <span key={i}>{line}</span>
+      ))}
     </p>
   );
 }

@@ -1,6 +1,6 @@
 import { verbOf } from '../../components/list';
 import { ENGINE, formatLink } from '../../link/link';
-import { linkOfShown, type Report, type Shown } from '../../search/expedition';
+import { linkOfShown, type Report, type Shown, secondsOf, storyOf } from '../../search/expedition';
 import type { Search } from '../../search/question';
 import type { Options } from './options';
 
@@ -56,7 +56,6 @@ export function asLines(search: Search, { base, shard, shards }: Options): Telle
 }
 
 export function inWords(search: Search, { base, shard, shards }: Options): Teller {
-  const seconds = (at: number) => `${(at / 1_000_000).toFixed(3)} s`;
   const plain = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
   async function told(shown: Shown): Promise<string> {
     const { at, says, about, settings, document } = shown;
@@ -66,8 +65,8 @@ export function inWords(search: Search, { base, shard, shards }: Options): Telle
     const where = /^(event\/|$)/.test(about) ? '' : ` (${about})`;
     const lines = [
       [`seed ${document.seed}`, ...given].join(', '),
-      ...[...deedsOf(shown), { at, words: `→ ${there}${where}` }].map(
-        (one) => `${seconds(one.at).padStart(9)}  ${one.words}`,
+      ...[...storyOf(shown, 'en'), { at, words: `→ ${there}${where}` }].map(
+        (one) => `${secondsOf(one.at).padStart(9)}  ${one.words}`,
       ),
       await linkOf(shown, base),
     ];

@@ -79,8 +79,14 @@ export function layoutRing(input: RingInput): RingMarks {
   const n = world.members.length;
   const places = new Map(world.members.map((member, i) => [member.id, onRing(centre, axes, i, n)]));
   const lefts = [...places.values()].filter(({ x }) => x < centre.x);
-  const clients = layoutClients(withClients ? world.clients : [], now, height, differing, (y) =>
-    lettersBeside(y, width, lefts),
+  // Of three members one stands low on their side, with its words; above it there is room for two clients.
+  const rise = n === 3 && world.clients.length <= 2 && width < ROOM_FOR_LINES ? REACH : 0;
+  const clients = layoutClients(
+    withClients ? world.clients : [],
+    now,
+    { height, rise },
+    differing,
+    (y) => lettersBeside(y, width, lefts),
   );
   const clientPlaces = new Map(
     clients.map((client): [string, Point] => [client.id, { x: client.x + 6, y: client.y }]),
@@ -181,13 +187,13 @@ function onLink(from: Point, to: Point): Point & { readonly angle: number } {
 function layoutClients(
   clients: readonly ClientView[],
   now: number,
-  height: number,
+  { height, rise }: { readonly height: number; readonly rise: number },
   differing: ReadonlySet<string>,
   letters: (y: number) => number,
 ): ClientMark[] {
   const shown = clients.slice(0, 4);
   const step = Math.min(92, (height - 40) / Math.max(1, shown.length));
-  const top = height / 2 - ((shown.length - 1) * step) / 2;
+  const top = height / 2 - rise - ((shown.length - 1) * step) / 2;
   return shown.map((client, i) => {
     const newest = client.operations.at(-1);
     const y = top + i * step;
