@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { parse, stringify } from 'yaml';
 import { withActions } from '../scenario/savedFile';
-import { byWorth, type Report } from '../search/expedition';
+import type { Report } from '../search/expedition';
+import { byWorth, doubtsOfAll } from '../search/finds';
 import { AskError } from '../search/goals';
 import { type Ask, type Search, searchOf } from '../search/question';
 import { type Explorer, inThread, isFind, reportsOf, usableCores } from './find/crew';
@@ -13,7 +14,8 @@ import type { Io } from './io';
 
 /**
  * `npm run find -- CONDITION …`: searches for a run in which something holds. Exit 0 whether or not there is one, for a
- * Job must not try again; 2 = invalid; 143 = ended by SIGTERM, so that an evicted pod does not pass for a finished shard.
+ * Job must not try again; 2 = invalid; 1 = the model has failed;
+ * 143 = ended by SIGTERM, so that an evicted pod does not pass for a finished shard.
  */
 export async function find(
   args: readonly string[],
@@ -71,7 +73,14 @@ async function searched(
     io,
     numbers.reduce((sum, number) => sum + (search.expeditions[number] ?? 0), 0),
   );
-  let tally: Tally = { expeditions: 0, runs: 0, shrinking: 0, finds: 0, best: null, blind: [] };
+  let tally: Tally = {
+    expeditions: 0,
+    runs: 0,
+    shrinking: 0,
+    finds: 0,
+    best: null,
+    ...doubtsOfAll([]),
+  };
   const heard: string[] = [];
   let stop = (_signal: string) => {};
   const stopped = new Promise<void>((resolve) => {
@@ -99,7 +108,14 @@ async function searched(
       const which = tally.finds > 0 ? 'simplest find' : 'nearest run, which is no find,';
       io.err(`The ${which} is saved as ${out}; "npm run sim -- ${out}" plays it again.\n`);
     }
-    return heard.includes('SIGTERM') ? 128 + constants.signals.SIGTERM : 0;
+    if (heard.includes('SIGTERM')) return 128 + constants.signals.SIGTERM;
+    // Without one of its rules Raft trips its own assertions, as it should.
+    if (tally.failed === null || Object.values(search.scenario.cluster.etcd.rules).includes(false))
+      return 0;
+    io.err(
+      `The model has failed in ${counted(tally.failed.runs, 'run')}: ${tally.failed.message}\n`,
+    );
+    return 1;
   } finally {
     progress.clear();
     for (const signal of SIGNALS) process.off(signal, stop);
@@ -113,7 +129,7 @@ function added({ best, ...tally }: Tally, report: Report): Tally {
     shrinking: tally.shrinking + report.shrinking,
     finds: tally.finds + (isFind(report) ? 1 : 0),
     best: best === null || byWorth(report.best, best.best) < 0 ? report : best,
-    blind: report.blind.filter((path) => best === null || tally.blind.includes(path)),
+    ...doubtsOfAll(best === null ? [report] : [tally, report]),
   };
 }
 

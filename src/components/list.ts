@@ -254,6 +254,13 @@ export function happenings(): string[] {
   return NAMES.flatMap(({ happenings = [] }) => happenings);
 }
 
+/** Whether that happens only where there is more than etcd, or a laboratory. */
+export function needsKubernetes(happening: string): boolean {
+  const owners = NAMES.filter(({ happenings = [] }) => happenings.includes(happening));
+  const others = [etcdNames, clientNames, networkNames, laboratoryNames];
+  return owners.length > 0 && !owners.some((owner) => others.includes(owner));
+}
+
 /** The timeline's lanes with their words, from above. */
 export function lanes(): Readonly<Record<string, Text>> {
   return Object.assign({}, ...NAMES.map(({ lanes = {} }) => lanes));

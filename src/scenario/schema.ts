@@ -10,6 +10,7 @@ import {
   offset,
   optionalName,
   span,
+  writtenDuration,
 } from '../components/values';
 
 const scalar = v.union(
@@ -372,6 +373,7 @@ const find = v.strictObject({
   goal: v.pipe(v.string('write what is looked for, such as two-leaders'), v.minLength(1)),
   here: v.optional(v.boolean(), false),
   budget: v.exactOptional(integer(1, MOST.budget)),
+  until: v.exactOptional(v.pipe(span, v.transform(writtenDuration))),
   seed: v.exactOptional(integer(0, 0xffff_ffff)),
   deeds: v.exactOptional(integer(0, MOST.deeds)),
   kinds: v.exactOptional(v.array(v.picklist(KINDS))),

@@ -173,6 +173,8 @@ export interface Sought {
   readonly goal: string;
   /** Runs in all, without those that shrink what was found. */
   readonly budget?: number;
+  /** How long each run is, in place of the document's `until`, as that is written. */
+  readonly until?: string;
   /** Of the search itself: another one looks elsewhere. */
   readonly seed?: number;
   /** Deeds that a run may have beside its timeline, at the most. */

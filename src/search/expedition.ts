@@ -1,20 +1,14 @@
 import type { Parts } from '../components/contract';
-import { partsOf, tellAction } from '../components/list';
-import { writtenDuration } from '../components/values';
+import { partsOf } from '../components/list';
 import { drawInteger } from '../kernel/draw';
-import { canonicalJson } from '../kernel/json';
-import { runUntil } from '../kernel/run';
-import { sha256Hex } from '../kernel/sha256';
-import type { Micros } from '../kernel/types';
-import { ENGINE, type Link } from '../link/link';
 import { compile } from '../scenario/compile';
-import { lookUp, outcomeOf } from '../scenario/outcome';
+import { outcomeOf } from '../scenario/outcome';
 import { readDocument } from '../scenario/read';
-import type { Bilingual, Scenario, UserAction } from '../scenario/types';
-import type { Written } from './goals';
+import type { Scenario } from '../scenario/types';
+import { type Doubts, type Failed, FEW, type Shown, shownOf } from './finds';
 import { MISCHIEF, type Mischief, mischiefIn } from './mischief';
 import { asDone, groundName, nameOf, simplerThan, withSetting } from './plans';
-import { checkPath, offOf, type Search, scenarioOf, withSettings } from './question';
+import { checkPath, documentOf, offOf, type Search } from './question';
 import { type Plan, type Planned, play, type Trial } from './trials';
 
 /**
@@ -22,27 +16,7 @@ import { type Plan, type Planned, play, type Trial } from './trials';
  * dealt to any number of workers or machines, which need not know of each other and find the same.
  */
 
-/** A run that a search hands back. */
-export interface Shown {
-  /** Complete: settings, seed and deeds are written in it. */
-  readonly document: Written;
-  /** The telling instant: its time, the events before it, what is to be selected there, and the world's fingerprint. */
-  readonly at: Micros;
-  readonly step: number;
-  readonly about: string;
-  readonly fingerprint: string;
-  /** What is so there; null = it is only the nearest. */
-  readonly says: Bilingual | null;
-  /** What the search has added to the timeline, and what it has set otherwise, rules included. */
-  readonly deeds: readonly UserAction[];
-  readonly settings: Written;
-  /** What its timeline had done by then anyway; null = that is long, or waits for conditions. */
-  readonly given: readonly UserAction[] | null;
-  /** 1 = it shows what was asked for; else only its order among others of the same search means anything. */
-  readonly near: number;
-}
-
-export interface Report {
+export interface Report extends Doubts {
   readonly expedition: number;
   /** Runs of the budget that it has used: it ends with the first that shows what was asked for. */
   readonly runs: number;
@@ -51,22 +25,6 @@ export interface Report {
   readonly deedsBefore: number;
   /** What was found, else what came nearest. */
   readonly best: Shown;
-  /** Paths of the sentence that led nowhere in any of its runs. */
-  readonly blind: readonly string[];
-}
-
-/** The link that opens a run at its telling instant, with the proof that it is the same run. */
-export function linkOfShown({ document, step, about, fingerprint }: Shown): Link {
-  const view = { k: step, ...(about && { focus: about }), fingerprint, engine: ENGINE };
-  return { route: { kind: 'custom', document }, view };
-}
-
-/** The order in which runs are worth showing: the nearest, of these the simplest. */
-export function byWorth(a: Shown, b: Shown): number {
-  const changes = ({ settings }: Shown) => Object.keys(settings).length;
-  return (
-    b.near - a.near || a.deeds.length - b.deeds.length || changes(a) - changes(b) || a.at - b.at
-  );
 }
 
 /** Called after each run: whether it was one of the budget, and how near the nearest has come. */
@@ -90,8 +48,7 @@ export async function explore(
 const KEPT = 12;
 /** Variations that lead no nearer, after which it begins anew. */
 const PATIENCE = 120;
-/** Deeds that a reader still follows; for a find with more, so many expeditions' runs are spent on a shorter one. */
-const FEW = 5;
+/** For a find with more than a few deeds, so many expeditions' runs are spent on a shorter one. */
 const AGAIN = 4;
 /** Microseconds between a turn and the deed that follows it, and between a deed and what takes it back. */
 const SOON = [0, 0, 0, 0, 2_000, 20_000, 200_000];
@@ -106,6 +63,7 @@ class Expedition {
   private runs = 0;
   private shrinking = 0;
   private nearest = 0;
+  private failed: Failed | null = null;
   /** What is still to be drawn before any mischief comes a second time. */
   private deck: readonly Mischief[] = [];
 
@@ -121,11 +79,11 @@ class Expedition {
   report(): Report {
     const { search, number } = this;
     const best = this.nearestOf(() => null);
-    const shown = this.shown(best.peak.near < 1 ? best : this.shortest(best));
-    const blind = search.goal.parts.flatMap(({ path }, i) =>
-      path && !this.read.has(i) ? path : [],
+    const shown = shownOf(best.peak.near < 1 ? best : this.shortest(best), search, this.parts);
+    const blind = search.goal.parts.flatMap(({ path, event, text }, i) =>
+      this.read.has(i) ? [] : (path ?? (event === undefined ? [] : text)),
     );
-    const { runs, shrinking } = this;
+    const { runs, shrinking, failed } = this;
     return {
       expedition: number,
       runs,
@@ -133,6 +91,7 @@ class Expedition {
       deedsBefore: best.done.length,
       best: shown,
       blind,
+      failed,
     };
   }
 
@@ -183,7 +142,9 @@ class Expedition {
     return best;
   }
 
-  private count({ peak }: Trial): void {
+  private count({ peak, failure }: Trial): void {
+    if (failure !== null)
+      this.failed = { message: failure, ...this.failed, runs: (this.failed?.runs ?? 0) + 1 };
     this.runs += 1;
     this.nearest = Math.max(this.nearest, peak.near);
     this.onRun({ isShrinking: false, near: this.nearest });
@@ -201,15 +162,11 @@ class Expedition {
     return all.length === 0 ? undefined : all[this.upTo(all.length)];
   }
 
-  private documentOf({ seed, settings }: Plan): Written {
-    return { ...withSettings(this.search.document, settings), seed };
-  }
-
   /** null = its settings do not go together. */
   private play(plan: Plan, parent: Trial | null): Trial | null {
     const key = groundName(plan);
     if (!this.scenarios.has(key)) {
-      const read = readDocument(this.documentOf(plan));
+      const read = readDocument(documentOf(this.search, plan));
       this.scenarios.set(key, 'scenario' in read ? read.scenario : null);
     }
     const scenario = this.scenarios.get(key) ?? null;
@@ -283,7 +240,7 @@ class Expedition {
     return { ...plan, deeds: [...rest, ...more].slice(0, this.search.deeds) };
   }
 
-  /** A deed, and sometimes the one that takes it back. */
+  /** A deed, and sometimes its twin or the one that takes it back. */
   private struck({ turns, peak, plan }: Trial): Planned[] {
     // Mostly where the run has just come nearer. Otherwise each kind of turn is as likely, however often it comes.
     const next = turns.findIndex(({ state }) => state.world.step >= peak.step);
@@ -303,6 +260,9 @@ class Expedition {
       turn.what === 'clock' ? 1_000 * this.upTo(Math.ceil(until / 8_000)) : (this.among(SOON) ?? 0);
     const further = this.upTo(2) === 0 ? 0 : this.upTo(5);
     const deed = { mischief, what: turn.what, nth: turn.nth, plus, further };
+    // What is to last may need a majority gone, and the first of two such faults leads no nearer.
+    if (this.search.goal.lasts > 0 && this.upTo(4) === 0)
+      return [deed, { ...deed, further: further + 1 }];
     const undoing = MISCHIEF.find(({ name }) => name === mischief.undone);
     if (undoing === undefined || this.upTo(3) > 0) return [deed];
     return [deed, { ...deed, mischief: undoing, plus: plus + (this.among(LATER) ?? 0) }];
@@ -350,91 +310,6 @@ class Expedition {
       best = simpler;
     }
   }
-
-  /** Written down, and played once more from that document as anybody will who opens it. */
-  private shown({ plan, done, peak }: Trial): Shown {
-    const plain = this.documentOf(plan);
-    const own = Array.isArray(plain.timeline) ? plain.timeline : [];
-    const added = done.filter(({ at }) => at <= peak.at);
-    // Long enough to see what comes of it.
-    const until = writtenDuration(
-      Math.max(Math.ceil(peak.at / 1e6) * 1e6 + 3e6, this.search.scenario.until),
-    );
-    const { en, ko } = this.search.scenario.title;
-    const title =
-      peak.near === 1
-        ? { en, ko }
-        : { en: `Not found, only the nearest: ${en}`, ko: `찾지 못함, 가장 가까운 것: ${ko}` };
-    const document = {
-      ...plain,
-      metadata: { name: 'found', title },
-      until,
-      timeline: [...own, ...added.map(({ entry }) => entry)],
-    };
-    const scenario = scenarioOf(document);
-    const { system, world } = compile({ scenario, seed: plan.seed, actions: [] }, this.parts);
-    const there = runUntil(system, world, { step: peak.step });
-    if (there.at !== peak.at)
-      throw new Error('a run that was found plays otherwise from its document');
-    const { at, step, about, near } = peak;
-    const timed = scenario.timeline.map(({ at, action }) => ({ at: at ?? 0, action }));
-    const deeds = timed.slice(own.length);
-    const before = timed.slice(0, own.length).filter((one) => one.at <= at);
-    const isTold = before.length <= FEW && scenario.timeline.every((one) => one.at !== null);
-    const given = isTold ? before : null;
-    const settings = Object.fromEntries(
-      Object.entries(plan.settings).filter(
-        ([path, value]) => value !== lookUp(this.search.document, path),
-      ),
-    );
-    const said = (lang: keyof Bilingual) =>
-      peak.says.map((one) => one[lang]).join('; ') || this.search.sentence;
-    const says = near === 1 ? { en: said('en'), ko: said('ko') } : null;
-    const fingerprint = sha256Hex(canonicalJson(there)).slice(0, 8);
-    const changed = Object.entries(settings).map(
-      ([path, value]) => `${path}: ${JSON.stringify(value)}`,
-    );
-    return summarised(
-      { document, at, step, about, near, says, fingerprint, deeds, given, settings },
-      () => changed,
-    );
-  }
-}
-
-/** As the page's clock shows it. */
-export const secondsOf = (at: Micros) => `${(Math.floor(at / 1_000) / 1_000).toFixed(3)} s`;
-
-const ANYWAY = { en: 'part of the scenario', ko: '원래 시나리오에 있는 일' };
-
-/** All that is done in a run up to its instant, in order: a stuck rollout makes no sense without the update. */
-export function storyOf({ given, deeds }: Shown, lang: keyof Bilingual) {
-  const line = ({ at, action }: UserAction, isGiven: boolean) => {
-    const words = tellAction(action, lang);
-    return { at, isGiven, words: isGiven ? `${words} (${ANYWAY[lang]})` : words };
-  };
-  return [
-    ...(given ?? []).map((one) => line(one, true)),
-    ...deeds.map((one) => line(one, false)),
-  ].sort((a, b) => a.at - b.at);
-}
-
-/** Whoever opens its link reads there what is set otherwise, what was done and what came of it, a line for each. */
-export function summarised(
-  shown: Shown,
-  settings: (lang: keyof Bilingual) => readonly string[],
-): Shown {
-  const { document, at, says } = shown;
-  const told = (lang: keyof Bilingual) =>
-    [
-      ...settings(lang),
-      ...storyOf(shown, lang).map((line) => `${secondsOf(line.at)}: ${line.words}`),
-      ...(says === null ? [] : [`${secondsOf(at)}: ${says[lang]}`]),
-    ]
-      .join('\n')
-      // As long as a document may have it.
-      .slice(0, 2_000) || '–';
-  const metadata = { ...Object(document.metadata), summary: { en: told('en'), ko: told('ko') } };
-  return { ...shown, document: { ...document, metadata } };
 }
 
 /** Nearer first; of two that are as near, the one that has stayed there, then the one with fewer deeds. */

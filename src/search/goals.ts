@@ -1,9 +1,10 @@
+import { needsKubernetes } from '../components/list';
 import type { ClusterSpec } from '../components/spec';
 import { nearest, suggestion } from '../components/suggest';
 import { parseDuration } from '../components/values';
 import type { Micros } from '../kernel/types';
 import { compileCondition } from '../scenario/conditions';
-import { type PathReader, readerOf } from '../scenario/outcome';
+import { lookUp, type PathReader, readerOf } from '../scenario/outcome';
 import type { Bilingual, Sought } from '../scenario/types';
 import * as probes from './probes';
 import { type Probe, STEADY } from './probes';
@@ -26,6 +27,11 @@ export interface Ground {
   readonly expedition: number;
   readonly budget: number;
 }
+
+/** Raft has them and etcd does not. They vary by themselves only where Raft is asked about, and a find says so. */
+export const NOT_IN_ETCD = ['checkQuorum', 'maxSizePerMessage', 'readOnly'].map(
+  (name) => `cluster.etcd.${name}`,
+);
 
 const ETCD: Ground = {
   name: 'etcd',
@@ -95,6 +101,8 @@ export interface Ready {
   readonly lasts?: string;
   /** Who has to be in the run for it. */
   readonly clients?: readonly Written[];
+  /** It is about the algorithm, with all that can be set there. */
+  readonly isOfRaft?: true;
   /** In place of the ground's, and beside them. */
   readonly document?: Written;
   readonly settings?: Settings;
@@ -127,6 +135,7 @@ export const READY: readonly Ready[] = [
     },
     ground: ETCD,
     probe: loosely(probes.brokenPromise),
+    isOfRaft: true,
     clients: [WRITER],
   },
   {
@@ -141,6 +150,7 @@ export const READY: readonly Ready[] = [
     },
     ground: ETCD,
     probe: loosely(probes.lostWrite),
+    isOfRaft: true,
     clients: [WRITER],
   },
   {
@@ -162,8 +172,8 @@ export const READY: readonly Ready[] = [
     name: 'no-write',
     words: { en: 'no write gets through', ko: '쓰기가 하나도 되지 않는 실행' },
     means: {
-      en: 'A client that writes each second hears no “ok” for so long.',
-      ko: '1초마다 쓰는 클라이언트가 그동안 “ok”를 듣지 못해요.',
+      en: 'A client writes each second, and from one write on it hears no “ok” for so long.',
+      ko: '1초마다 쓰는 클라이언트가 어느 쓰기부터 그동안 “ok”를 듣지 못해요.',
     },
     ground: ETCD,
     probe: loosely(probes.noWrite),
@@ -201,12 +211,12 @@ export const READY: readonly Ready[] = [
     name: 'stuck-rollout',
     words: { en: 'a rollout never ends', ko: '롤아웃이 끝나지 않는 실행' },
     means: {
-      en: 'A Deployment with a new template is not complete after so long; Kubernetes gives up after ten minutes.',
-      ko: '템플릿이 바뀐 디플로이먼트가 그동안 완료되지 않아요. 쿠버네티스는 10분 뒤에 포기해요.',
+      en: 'A Deployment with a new template is not complete after so long. After ten minutes Kubernetes reports that, and keeps trying.',
+      ko: '템플릿이 바뀐 디플로이먼트가 그동안 완료되지 않아요. 쿠버네티스는 10분 뒤에 그렇다고 알릴 뿐, 계속 시도해요.',
     },
     ground: KUBERNETES,
     probe: loosely(probes.rollingOut),
-    lasts: '10m',
+    lasts: '11m',
     document: {
       ...KUBERNETES.document,
       // One node is spare.
@@ -350,7 +360,7 @@ export function parseGoal(sentence: string): Goal {
   const parts = pieces.map(partOf);
   const hasKube =
     ready.some(({ ground }) => ground === KUBERNETES) ||
-    parts.some(({ path }) => OF_KUBERNETES.test(path ?? ''));
+    parts.some(({ path, event }) => OF_KUBERNETES.test(path ?? '') || needsKubernetes(event ?? ''));
   return { parts, lasts, ready, ground: hasKube ? KUBERNETES : ETCD };
 }
 
@@ -398,10 +408,27 @@ function eventPart(text: string, type: string, words: readonly string[]): Part {
     );
   const where = Object.fromEntries(pairs.map((pair) => [pair?.[1], literalOf(pair?.[2] ?? '')]));
   const pattern = { type, member: null, from: null, to: null, where };
-  const probe: Probe<number> = (before, event, world, watched) => {
-    if (!compileCondition({ event: pattern, after: '' }, watched)(event, world)) return before;
-    const memory = (before.memory ?? 0) + 1;
-    return { near: Math.min(1, memory / times), memory };
+  const probe: Probe<{ readonly count: number; readonly hasLed: true }> = (
+    before,
+    event,
+    world,
+    watched,
+  ) => {
+    const is = (wanted: typeof where) =>
+      compileCondition({ event: { ...pattern, where: wanted }, after: '' }, watched)(event, world);
+    if (!is({})) return before;
+    const count = before.memory?.count ?? 0;
+    if (is(where))
+      return { near: Math.min(1, (count + 1) / times), memory: { count: count + 1, hasLed: true } };
+    // A field that is misspelt is never there.
+    const fields = [
+      event.body,
+      ...event.notes.flatMap(({ reason, data }) => (reason === type ? data : [])),
+    ];
+    const hasLed = fields.some((one) =>
+      Object.keys(where).every((key) => lookUp(one, key) !== undefined),
+    );
+    return hasLed ? { ...before, memory: { count, hasLed } } : before;
   };
   return { text, probe: loosely(probe), event: type };
 }

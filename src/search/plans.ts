@@ -1,19 +1,10 @@
 import { canonicalJson } from '../kernel/json';
 import { lookUp } from '../scenario/outcome';
-import type { Scenario } from '../scenario/types';
-import type { Kind, Settings, Written } from './goals';
 import { mischiefIn } from './mischief';
+import type { Search } from './question';
 import type { Plan, Planned, Trial } from './trials';
 
 /** Plans told apart, changed, and made simpler. */
-
-/** Of a search, what says how a plan may change. */
-interface Leeway {
-  readonly document: Written;
-  readonly scenario: Scenario;
-  readonly settings: Settings;
-  readonly kinds: readonly Kind[];
-}
 
 export const groundName = ({ seed, settings }: Plan) => canonicalJson([seed, settings]);
 
@@ -44,7 +35,7 @@ const SIZES = ['cluster.etcd.members'];
 /** Fewer deeds, fewer machines, fewer settings, earlier; `isEarlier` = it is simpler only if its instant comes sooner. */
 export function* simplerThan(
   trial: Trial,
-  search: Leeway,
+  search: Search,
 ): Generator<{ plan: Plan; isEarlier?: true }> {
   const plan = asDone(trial);
   const { deeds, settings } = plan;

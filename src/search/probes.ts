@@ -1,3 +1,4 @@
+import type { ClientState } from '../components/client/types';
 import type { ClusterWorld, Watched } from '../components/contract';
 import { membersIn } from '../components/etcd/members';
 import { labelOfEntry } from '../components/etcd/observe';
@@ -184,6 +185,7 @@ export const twoLeaders: Probe = (before, event, world) => {
 
 /** An "ok" that one of the steady clients has heard, and the entry that it stands for; index 0 = the key is not there. */
 interface Heard extends Promised {
+  readonly event: number;
   readonly at: Micros;
   readonly sentAt: Micros;
   readonly isRead: boolean;
@@ -191,7 +193,7 @@ interface Heard extends Promised {
   readonly written: string;
 }
 
-function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
+function heardIn({ id, at, notes }: SimEvent, world: ClusterWorld): Heard | null {
   const answer = notes.find(({ reason, data }) => reason === 'answer' && data.outcome === 'ok');
   if (answer?.about !== STEADY.writer && answer?.about !== STEADY.reader) return null;
   const { label, text, sentAt } = answer.data;
@@ -203,6 +205,7 @@ function heardIn({ at, notes }: SimEvent, world: ClusterWorld): Heard | null {
   // What has gone into a snapshot has no place by which it could be judged.
   if (entry === undefined && (!isRead || /^\d+$/.test(String(text)))) return null;
   return {
+    event: id,
     at,
     sentAt: Number(sentAt),
     isRead,
@@ -225,7 +228,7 @@ export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
       en: `${gone.written} had its “ok”, and now something else is committed in its place, at index ${gone.index}`,
       ko: `${gone.written} 쓰기는 “ok”를 받았는데, 그 자리(인덱스 ${gone.index})에 다른 것이 커밋됐어요`,
     };
-    return { near: 1, says, memory };
+    return { near: 1, about: `event/${gone.event}`, says, memory };
   }
   // A leader that is deposed may lack it without harm.
   const newest = members.find(
@@ -256,14 +259,18 @@ export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) =>
   return { near: isBehind ? 0.5 : 0, memory };
 };
 
-/** Holds from the writer's first request on, and is about another event with each "ok". */
-export const noWrite: Probe = (before, { id, kind, to, notes }) => {
+/** Holds from a write's departure until the next "ok", and is about that departure. */
+export const noWrite: Probe = (before, { id, at, to, notes }, world) => {
   if (to !== `client/${STEADY.writer}`) return before;
-  const isOk = notes.some(({ reason, data }) => reason === 'answer' && data.outcome === 'ok');
-  if (!isOk && (before.near === 1 || kind !== 'timer')) return before;
+  if (notes.some(({ reason, data }) => reason === 'answer' && data.outcome === 'ok'))
+    return { near: 0 };
+  // Entities of this kind hold clients.
+  const writer = world.entities.get(to)?.state as ClientState | undefined;
+  const sent = writer?.waiting.find(({ sentAt }) => sentAt === at);
+  if (sent === undefined || before.near === 1) return before;
   const says = {
-    en: 'the writer has heard no “ok” for so long',
-    ko: '쓰는 쪽이 그동안 “ok”를 듣지 못했어요',
+    en: `since it sent “${sent.label}”, the writer has heard no “ok”`,
+    ko: `“${sent.label}” 요청을 보낸 뒤로 “ok”를 한 번도 듣지 못했어요`,
   };
   return { near: 1, about: `event/${id}`, says };
 };

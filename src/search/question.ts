@@ -1,10 +1,24 @@
-import { happenings } from '../components/list';
+import { happenings, needsKubernetes } from '../components/list';
+import type { ClusterSpec } from '../components/spec';
 import { nearest } from '../components/suggest';
+import { writtenDuration } from '../components/values';
 import { lookUp } from '../scenario/outcome';
 import { pathText, readDocument } from '../scenario/read';
-import { MOST } from '../scenario/schema';
+import { KINDS, MOST } from '../scenario/schema';
 import type { Scenario, Sought } from '../scenario/types';
-import { type Goal, groundOf, meant, parseGoal, refused, type Written } from './goals';
+import {
+  type Goal,
+  groundOf,
+  type Kind,
+  meant,
+  NOT_IN_ETCD,
+  parseGoal,
+  refused,
+  type Settings,
+  type Written,
+} from './goals';
+import { mischiefIn } from './mischief';
+import type { Plan } from './trials';
 
 /** A question made whole: the document in which it is asked, what may vary there, and whether it can be asked at all. */
 
@@ -18,6 +32,8 @@ export interface Search extends Required<Omit<Ask, 'goal'>> {
   readonly sentence: string;
   readonly goal: Goal;
   readonly scenario: Scenario;
+  /** Settings that are worth trying here; more than vary by themselves. */
+  readonly offered: Settings;
   /** Runs of each expedition; together the budget. */
   readonly expeditions: readonly number[];
 }
@@ -38,7 +54,8 @@ const TELLING = [
 export function searchOf(ask: Ask): Search {
   const goal = parseGoal(ask.goal);
   const [ready] = goal.ready;
-  const given = ask.document ?? ready?.document ?? goal.ground.document;
+  const given =
+    ask.document ?? goal.ready.find((one) => one.document)?.document ?? goal.ground.document;
   const kept = Object.entries(given).filter(([key]) => !TELLING.includes(key));
   let document: Written = {
     apiVersion: 'orrery/v1',
@@ -48,6 +65,7 @@ export function searchOf(ask: Ask): Search {
       title: goal.parts.length === 1 && ready ? titleOf(ready.words) : ask.goal,
     },
     ...Object.fromEntries(kept),
+    ...(ask.until !== undefined && { until: ask.until }),
   };
   const { cluster, moments, timeline } = scenarioOf(document);
   for (const { name, ground } of goal.ready)
@@ -90,9 +108,9 @@ export function searchOf(ask: Ask): Search {
       );
   const isValid = (path: string, value: unknown) =>
     'scenario' in readDocument(withSettings(document, { [path]: value }));
-  const usual = Object.entries(
-    cluster.lab === null ? { ...ground.settings, ...ready?.settings } : {},
-  )
+  const isOfRaft = goal.ready.some((one) => one.isOfRaft);
+  const own: Settings = Object.assign({}, ...goal.ready.map(({ settings }) => settings));
+  const offered = Object.entries(cluster.lab === null ? { ...ground.settings, ...own } : {})
     // Machines that have names of their own are not counted anew.
     .filter(([path]) => !Array.isArray(lookUp(document, path)))
     .map(([path, values]) => [path, values.filter((value) => isValid(path, value))] as const)
@@ -100,20 +118,30 @@ export function searchOf(ask: Ask): Search {
   for (const [path, values] of Object.entries(ask.settings ?? {}))
     for (const value of values) scenarioOf(withSettings(document, { [path]: value }));
   const size = ground.expedition;
-  // Nothing that happens to a node moves etcd.
-  const isOfControlPlane =
-    cluster.kube !== null &&
-    (goal.ready.some(({ ground }) => ground.name === 'etcd') ||
-      goal.parts.some(({ path = '' }) => /^(etcd|raft)\./.test(path)));
+  const usual = offered.filter(([path]) => isOfRaft || path in own || !NOT_IN_ETCD.includes(path));
+  const kinds = ask.kinds ?? usualKinds(goal, cluster);
+  if (deeds > 0 && kinds.length > 0 && mischiefIn(cluster, kinds).length === 0) {
+    const can = KINDS.filter((kind) => mischiefIn(cluster, [kind]).length > 0).join(', ');
+    throw refused(
+      [
+        `this cluster knows no deed of the kind ${kinds.join(', ')}`,
+        `이 클러스터에서는 할 수 없는 종류예요: ${kinds.join(', ')}`,
+      ],
+      [`choose among ${can}`, `이 가운데서 고르세요: ${can}`],
+    );
+  }
+  const scenario = scenarioOf(withSettings(document, offOf(off)));
   return {
     sentence: ask.goal,
     goal,
     document,
-    scenario: scenarioOf(withSettings(document, offOf(off))),
+    scenario,
+    until: writtenDuration(scenario.until),
+    offered: Object.fromEntries(offered),
     budget,
     seed,
     deeds,
-    kinds: ask.kinds ?? ready?.kinds ?? (isOfControlPlane ? ['control-plane'] : ground.kinds),
+    kinds,
     settings: ask.settings ?? Object.fromEntries(usual),
     keepsSeed,
     off,
@@ -121,6 +149,27 @@ export function searchOf(ask: Ask): Search {
       Math.min(size, budget - i * size),
     ),
   };
+}
+
+/** What each part of a sentence needs done. */
+function usualKinds({ parts, ready }: Goal, cluster: ClusterSpec): Kind[] {
+  const needed = parts.flatMap(({ text, path = '', event }): readonly Kind[] => {
+    const one = ready.find(({ name }) => name === text);
+    const isOfEtcd =
+      one?.ground.name === 'etcd' ||
+      /^(etcd|raft)\./.test(path) ||
+      (event !== undefined && !needsKubernetes(event));
+    // Nothing that happens to a node moves etcd.
+    return cluster.kube !== null && isOfEtcd
+      ? ['control-plane']
+      : (one?.kinds ?? groundOf(cluster).kinds);
+  });
+  return KINDS.filter((kind) => needed.includes(kind));
+}
+
+/** The document of one of its runs, without the deeds. */
+export function documentOf({ document }: Search, { seed, settings }: Plan): Written {
+  return { ...withSettings(document, settings), seed };
 }
 
 function titleOf({ en, ko }: { readonly en: string; readonly ko: string }) {
@@ -140,7 +189,7 @@ export function scenarioOf(document: Written): Scenario {
   throw refused([problem, problem], [remedy, remedy]);
 }
 
-export function withSettings(document: Written, settings: Written): Written {
+function withSettings(document: Written, settings: Written): Written {
   return Object.entries(settings).reduce(
     (all, [path, value]) => withValue(all, path.split('.'), value),
     document,

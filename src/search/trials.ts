@@ -83,6 +83,8 @@ export interface Trial {
   readonly turns: readonly Turn[];
   /** Positions of the goal's parts that have had something to read. */
   readonly read: readonly number[];
+  /** Why the model has ended it before its time; null = it has not. */
+  readonly failure: string | null;
 }
 
 /** Turns of the clock in a run, for deeds that follow nothing in particular. */
@@ -103,7 +105,8 @@ export function play(
   const turns = parent === null ? [] : sharedTurns(parent, plan);
   const resumed = turns.at(-1);
   let state = resumed ? acted(resumed, plan, watched) : startOf(scenario, goal, parts);
-  while (state.peak.near < 1 && state.world.step < EVENTS) {
+  let failure: string | null = null;
+  while (state.peak.near < 1) {
     const { held, system, world, counts, peak } = state;
     // A run that has just come nearer gets time to come nearer still; what holds is followed for as long as it has to.
     const end = Math.max(scenario.until, Math.min(peak.at, scenario.until) + scenario.until / 2);
@@ -111,7 +114,9 @@ export function play(
     const next = attempt(() => step(system, world, isBegun ? Number.POSITIVE_INFINITY : end));
     // Where nothing happens any more, what holds does so for good.
     if (next === null && isBegun) state = { ...state, peak: peakOf(1, state, goal) };
-    if (next === null || next === 'failed') break;
+    if (next instanceof ModelError) failure = next.message;
+    else if (world.step >= EVENTS) failure = `a run of a search has at most ${EVENTS} events`;
+    if (next === null || next instanceof ModelError || failure !== null) break;
     state = judged(state, next[0], next[1], goal, watched);
     const clocks = counts.clock ?? 0;
     const isDue = clocks < CLOCKS && next[1].at >= (clocks * scenario.until) / CLOCKS;
@@ -127,15 +132,15 @@ export function play(
   const { peak, readings, world } = state;
   const done = state.done.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
   const read = readings.flatMap(({ memory }, i) => ((memory as Read | undefined)?.hasLed ? i : []));
-  return { plan, peak, done, turns, read };
+  return { plan, peak, done, turns, read, failure };
 }
 
-/** A process whose log has been broken may trip one of Raft's assertions: the run ends there, as on the page. */
-function attempt<T>(run: () => T): T | 'failed' {
+/** An assertion or a bound ends the run there, as on the page. */
+function attempt<T>(run: () => T): T | ModelError {
   try {
     return run();
   } catch (error) {
-    if (error instanceof ModelError) return 'failed';
+    if (error instanceof ModelError) return error;
     throw error;
   }
 }

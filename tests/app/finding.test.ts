@@ -24,9 +24,10 @@ describe('a search party', () => {
     const own = new SearchParty({ goal: 'two-leaders', budget }, { size: 3, hire }, (standing) =>
       told.push(standing),
     );
-    function report(expedition: number, runs: number, near: number, fingerprint = ''): void {
-      const best = { near, fingerprint, deeds: [], settings: {}, at: 0 };
-      const data = { id: 0, answer: { expedition, runs, best, blind: [] } };
+    function report(expedition: number, runs: number, near: number, verb = ''): void {
+      const deeds = [{ at: expedition, action: { do: verb, target: `e${expedition}` } }];
+      const best = { near, fingerprint: String(expedition), deeds, settings: {}, at: 0 };
+      const data = { id: 0, answer: { expedition, runs, best, blind: [], failed: null } };
       const scout = asked.get(expedition);
       asked.delete(expedition);
       scout?.onmessage?.call(scout as Worker, { data } as MessageEvent);
@@ -35,7 +36,7 @@ describe('a search party', () => {
     return { own, asked, alive, report, now: () => told.at(-1) };
   }
 
-  test('tells the lowest find whichever comes first, then the next that is another run', () => {
+  test('tells the lowest find whichever comes first, then the next that goes another way', () => {
     const { own, asked, alive, report, now } = party(4 * size);
     report(2, 5, 1, 'a');
     report(1, 7, 1, 'a');

@@ -60,6 +60,31 @@ test('the page finds the run that Node finds, and the link of either opens it', 
 });
 
 if (FULL) {
+  test('a clicker alone searches at the end of a lesson, goes through the find, and comes back', async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, '#/s/break-raft?n=8');
+    await page.keyboard.press('p');
+    await expect(button(page, 'Let Orrery search')).toBeVisible();
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('dialog')).toContainText('Without the rule: A member votes once');
+    await page.keyboard.press('PageDown');
+    await expect(said(page)).toContainText('Found after', { timeout: 45_000 });
+    await expect(page.getByRole('link', { name: 'Open at that instant' })).toBeVisible();
+    await page.keyboard.press('PageDown');
+    const caption = page.locator('.caption-text');
+    await expect(caption).toContainText('has voted for both');
+    await page.keyboard.press('PageUp');
+    await expect(caption).toContainText('isolate');
+    await page.keyboard.press('PageUp');
+    await expect(caption).toContainText('Without the rule');
+    await page.keyboard.press('PageUp');
+    await expect(button(page, 'Let Orrery search')).toBeVisible();
+    await page.keyboard.press('PageDown');
+    await expect(page).toHaveURL(/disturbing-rejoin/);
+  });
+
   test("a lesson's question is cancelled, ends honestly, and is found without a rule", async ({
     page,
   }) => {
@@ -84,7 +109,9 @@ if (FULL) {
     await page.getByText('What may vary').click();
     await page.getByLabel('runs at most').fill('10');
     await button(page, 'Search').click();
-    await expect(said(page)).toHaveText(/None in 10 runs. That is no proof.\s+Here is the nearest/);
+    await expect(said(page)).toHaveText(
+      /None in 10 runs. That is no proof. Each run was 4s of etcd alone.*Here is the nearest/,
+    );
     await expectAccessible(page);
     await button(page, 'Go on to 50 runs').click();
     await expect(said(page)).toContainText('None in 50 runs');

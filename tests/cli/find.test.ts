@@ -132,6 +132,22 @@ describe('npm run find', () => {
     expect(linesOf(idle.stdout)).toMatchObject([{ kind: 'shard', runs: 0, nearest: null }]);
   });
 
+  test('does not pass for a clean search when the model has failed, unless a rule is off', async () => {
+    const failed = { runs: 1, message: 'a log has a gap' };
+    const failing: Command = (args, io) =>
+      find(args, io, (ask) => ({
+        ...inPlace(ask),
+        explore: async (number) => ({ ...(await explore(searchOf(ask), number)), failed }),
+      }));
+    const call = ['two-leaders', '--budget', '1'];
+    expect(await run(failing, call)).toEqual({
+      status: 1,
+      stdout: expect.stringContaining('ended 1 of the runs early'),
+      stderr: 'The model has failed in 1 run: a log has a gap\n',
+    });
+    expect((await run(failing, [...call, '--off', 'ownTermCommit'])).status).toBe(0);
+  });
+
   test("keeps a link's seed and deeds", async () => {
     const route = { kind: 'scenario', id: 'first-election' } as const;
     const actions = [[1_000_000, 'crash', { target: 'e1' }]];
@@ -312,7 +328,7 @@ describe.runIf(FULL)('in real processes and threads', () => {
     ]);
     // A find would stand in the message, with its link.
     expect(linesOf(stdout)).toMatchObject([
-      { kind: 'shard', runs: RUNS, finds: 0, interrupted: false },
+      { kind: 'shard', runs: RUNS, finds: 0, failed: null, interrupted: false },
     ]);
     expect(status).toBe(0);
   });

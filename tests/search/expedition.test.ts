@@ -1,14 +1,17 @@
 import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { shippedIds } from '../../src/cli/input';
 import { fingerprintOf } from '../../src/player/inquiry';
 import { lookUp, outcomeOf } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
-import { RULES } from '../../src/scenario/schema';
-import { explore, type Report, type Shown } from '../../src/search/expedition';
+import { action, KINDS, RULES } from '../../src/scenario/schema';
+import { explore, type Report } from '../../src/search/expedition';
+import type { Shown } from '../../src/search/finds';
 import { parseGoal, READY, type Written } from '../../src/search/goals';
-import { type Ask, searchOf } from '../../src/search/question';
+import { entryOf, MISCHIEF, mischiefIn } from '../../src/search/mischief';
+import { type Ask, scenarioOf, searchOf } from '../../src/search/question';
 import { historyFor } from '../support/parts';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -161,6 +164,8 @@ describe('a search', () => {
     ['etcd.leaderCount = 0 for 5s', dead('3s', 'e1', 'e2', 'e3'), true],
     ['etcd.leader < 1', dead('3s', 'e1', 'e2'), false],
     ['etcd.term > 0 and no-write for 3s', dead('1s'), false],
+    // The writer rests for a second between its writes.
+    ['no-write for 900ms', dead('1s'), false],
   ])('judges a run that is left alone: %s', async (goal, document, isFound) => {
     expect((await first({ goal, document, budget: 1 })).best.near === 1).toBe(isFound);
   });
@@ -216,6 +221,56 @@ describe('a search', () => {
     expect(best.deeds).toHaveLength(1);
   });
 
+  it('hands back a run whose steps stop at each deed, and last at its instant', async () => {
+    const { best } = await first({
+      goal: 'no-write for 30s',
+      kinds: ['crashes'],
+      settings: {},
+      budget: 100,
+    });
+    expect(best.deeds.map(({ action }) => action.do)).toEqual(['crash', 'crash']);
+    const { lesson } = scenarioOf(best.document);
+    const instants = new Set([0, ...best.deeds.map(({ at }) => at), best.at]);
+    expect(lesson.map(({ stop }) => stop)).toEqual([...instants].map((at) => ({ at })));
+    expect(lesson.at(-1)?.say[0]?.text.en).toMatch(/since it sent “put count=\d+”/);
+  });
+
+  it('gives each part of a sentence what it needs', () => {
+    const alone = searchOf({ goal: 'stale-read' }).settings;
+    expect(searchOf({ goal: 'two-leaders and stale-read' }).settings).toEqual(alone);
+    const { document, kinds } = searchOf({ goal: 'no-write and stuck-rollout' });
+    expect([document.timeline, kinds]).toMatchObject([
+      [{ do: 'setImage' }],
+      ['kubectl', 'control-plane'],
+    ]);
+    expect(searchOf({ goal: 'event evicted', until: '8m' }).scenario).toMatchObject({
+      until: 480_000_000,
+      cluster: { kube: expect.any(Object) },
+    });
+  });
+
+  it('varies what etcd does not offer only where Raft is asked about, and says so', async () => {
+    const path = 'cluster.etcd.checkQuorum';
+    expect(
+      ['no-write', 'broken-promise'].map((goal) => path in searchOf({ goal }).settings),
+    ).toEqual([false, true]);
+    const { best } = await first({ goal: 'two-leaders for 5s', settings: { [path]: [false] } });
+    expect(lookUp(best.document, 'metadata.summary.en')).toContain(
+      'quorum check: off (a setting of Raft that etcd does not offer)',
+    );
+  });
+
+  it.runIf(IS_FULL)('counts the runs that have ended before their time', async () => {
+    const document = { cluster: { etcd: { heartbeat: '1ms' } } };
+    const { failed } = await first({ goal: 'two-leaders', document, until: '5m', budget: 1 });
+    expect(failed).toEqual({ runs: 1, message: expect.stringContaining('at most') });
+  });
+
+  it('says which event has never come with such fields', async () => {
+    const goal = 'event role too=leader and event role to=nobody and event vote';
+    expect((await first({ goal, budget: 1 })).blind).toEqual(['event role too=leader']);
+  });
+
   it('says which path has led nowhere', async () => {
     const { blind } = await first({
       goal: 'etcd.members.e9.term > 3 and etcd.term > 0',
@@ -235,6 +290,10 @@ describe('a search', () => {
     [{ goal: 'event rol' }, /no event "rol".*role/],
     [{ goal: 'moment cut' }, /no moment "cut"/],
     [{ goal: 'stuck-rollout', document: {} }, /cluster with kubernetes/],
+    [
+      { goal: 'two-leaders', kinds: ['kubectl'] },
+      /no deed of the kind kubectl; choose among crashes/,
+    ],
     [{ goal: 'no-write', budget: 0 }, /budget cannot be 0/],
     [{ goal: 'no-write', settings: { 'cluster.etcd.members': [99] } }, /cluster\.etcd\.members/],
   ])('refuses %j', async (wrong, said) => {
@@ -262,6 +321,24 @@ describe('a search', () => {
   it('reads a label within a path', () => {
     for (const sentence of ['pods.labels.app=web.ready <= 1', 'pods.labels.app=web.ready<=1'])
       expect(parseGoal(sentence).parts[0]?.path).toBe('pods.labels.app=web.ready');
+  });
+});
+
+describe.each([
+  ['etcd', 'two-leaders', 2_000_000],
+  ['Kubernetes', 'stuck-namespace', 5_000_000],
+])('in a cluster with %s', (_, goal, at) => {
+  // A deed that the format refuses is left out of a run without a word.
+  it('every kind of deed can be done, and what takes it back exists', () => {
+    const { scenario } = searchOf({ goal, until: '30s' });
+    const history = historyFor({ scenario, seed: 1, actions: [] });
+    history.complete();
+    const world = history.worldAt(history.stepAt(at));
+    for (const mischief of mischiefIn(scenario.cluster, KINDS)) {
+      const entry = entryOf(mischief, { actor: '', further: 0 }, world, history.watched);
+      expect(v.safeParse(action, entry).issues, mischief.name).toBeUndefined();
+      expect(MISCHIEF.map(({ name }) => name)).toContain(mischief.undone ?? mischief.name);
+    }
   });
 });
 

@@ -1,3 +1,4 @@
+import { RULE_WORDS } from '../../components/etcd/ruleWords';
 import type { Consistency, RuleName } from '../../components/etcd/types';
 import type { Obstacle } from '../../store/acting';
 import type { Lang } from '../../store/view';
@@ -89,13 +90,7 @@ const en: ActingTexts = {
   whichMember: (deed, name) => `${deed} ${name}`,
   rulesLook:
     'Switched at all members at once. Without one of the first three it is not Raft any more: see what breaks.',
-  rule: {
-    ownTermCommit: 'A leader counts copies only of entries of its own term.',
-    oneVotePerTerm: 'A member votes once in a term.',
-    persistBeforeAnswer: 'A vote or an entry is on disk before anybody hears of it.',
-    preVote: 'Who wants to campaign first asks whether it could win.',
-    checkQuorum: 'A leader that does not hear a majority steps down.',
-  },
+  rule: RULE_WORDS.en,
   you: 'You',
   waiting: (since) => `no answer yet, ${since}`,
   noValue: 'no such key',
@@ -146,13 +141,7 @@ const ko: ActingTexts = {
   whichMember: (deed, name) => `${name} ${deed}`,
   rulesLook:
     '모든 멤버에서 한꺼번에 바뀌어요. 앞의 셋 중 하나라도 끄면 더는 Raft가 아니에요. 무엇이 깨지는지 보세요.',
-  rule: {
-    ownTermCommit: '리더는 자기 임기의 항목만 복사본을 세어 커밋해요.',
-    oneVotePerTerm: '멤버는 한 임기에 한 번만 투표해요.',
-    persistBeforeAnswer: '표와 항목은 누구에게 알리기 전에 디스크에 기록돼요.',
-    preVote: '출마하려는 멤버는 이길 수 있는지 먼저 물어봐요.',
-    checkQuorum: '과반수의 소식을 못 듣는 리더는 물러나요.',
-  },
+  rule: RULE_WORDS.ko,
   you: '나',
   waiting: (since) => `아직 응답 없음, ${since}`,
   noValue: '그런 키 없음',

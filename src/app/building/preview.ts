@@ -3,7 +3,8 @@ import type { LinkView } from '../../link/link';
 import type { QuestionAnswer } from '../../player/types';
 import { createPlayer } from '../../player/workerPlayer';
 import { type Finding, finding } from '../../scenario/findings';
-import type { Question, Scenario } from '../../scenario/types';
+import type { Bilingual, Question, Scenario } from '../../scenario/types';
+import { AskError, parseGoal } from '../../search/goals';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import type { Lang } from '../../store/view';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
@@ -215,7 +216,20 @@ export function usePreview(turn: number, read: Read | null, onExplore: (view: Li
   const doubts = useMemo(() => {
     const all = isTold ? told.verdict.doubts : read ? doubtsOfDocument(read.scenario, lang) : [];
     // What a run assumes is no fault of its document.
-    return all.filter((one) => !('isAssumed' in one));
+    return [...all.filter((one) => !('isAssumed' in one)), ...doubtsOfSearch(read?.scenario, lang)];
   }, [isTold, told, read, lang]);
   return { preview, doubts, answers: (isTold ? told.verdict : NO_VERDICT).answers, isTrying };
+}
+
+/** The reader of documents takes any sentence: only the search knows what can be asked. */
+function doubtsOfSearch(scenario: Scenario | undefined, lang: keyof Bilingual): Finding[] {
+  const goal = scenario?.closing?.find?.goal;
+  try {
+    if (goal !== undefined) parseGoal(goal);
+    return [];
+  } catch (error) {
+    if (!(error instanceof AskError)) throw error;
+    const { problem, remedy } = error.refusal;
+    return [finding(['closing', 'find', 'goal'], problem[lang], remedy[lang])];
+  }
 }

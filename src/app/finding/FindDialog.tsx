@@ -1,9 +1,10 @@
 import './finding.css';
-import { type FormEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type FormEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
 import { newWorker } from '../../player/workerPlayer';
 import { MOST } from '../../scenario/schema';
 import { parseScenario } from '../../scenario/yaml';
+import { caveatsOf } from '../../search/finds';
 import type { Refusal, Written } from '../../search/goals';
 import { readyOf } from '../../search/goals';
 import type { Ask } from '../../search/question';
@@ -62,6 +63,7 @@ export default function FindDialog() {
       className="find"
       label={words.title}
       onClose={() => changeView(store, { findOpen: false })}
+      onKeyDown={(event) => obeyClicker(event, store)}
     >
       {(close) => (
         <>
@@ -80,6 +82,18 @@ export default function FindDialog() {
   );
 }
 
+/** In a hall the one key that leads on searches, and then opens what is found; otherwise it would pick another question. */
+function obeyClicker(event: KeyboardEvent<HTMLDialogElement>, store: Orrery['store']): void {
+  const { key, target, currentTarget: dialog } = event;
+  const isTyped = key === '.' && target instanceof HTMLInputElement;
+  if (!store.getState().view.presenting || isTyped || !['PageDown', 'PageUp', '.'].includes(key))
+    return;
+  event.preventDefault();
+  if (key === 'PageDown') dialog.querySelector<HTMLElement>('.btn.primary')?.click();
+  else dialog.close();
+  if (key === '.') changeView(store, { isBlack: true });
+}
+
 function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const wish = useStore(kept, (state) => state.wish);
@@ -95,7 +109,9 @@ function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
       readyOf(piece) === undefined &&
       (piece.name === '' || (piece.kind === 'path' && piece.value === '')),
   );
-  const [isTried, setTried] = useState(false);
+  // A lesson's sentence is not being typed.
+  const isOfLesson = useOrreryState(({ view }) => view.findOpen === 'lesson');
+  const [isTried, setTried] = useState(isOfLesson);
   // Asked in another scenario than the one on the stage now, it can be asked anew.
   const isElsewhere = useStore(
     kept,
@@ -197,7 +213,8 @@ function Wrong({ problem, remedy }: Refusal) {
 const WIDER = 5;
 
 function Outcome({ kept }: { readonly kept: StoreApi<Kept> }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const words = texts[lang];
   const search = useStore(kept, (state) => state.search);
   const box = useRef<HTMLElement>(null);
   const is = search?.standing.is;
@@ -209,7 +226,8 @@ function Outcome({ kept }: { readonly kept: StoreApi<Kept> }) {
   }, [is]);
   if (search === null) return null;
   const { party, standing } = search;
-  const { budget, finds } = party;
+  const { finds } = party;
+  const { budget } = party.search;
   const runs = 'runs' in standing ? printNumber(standing.runs) : '';
   const wider = Math.min(budget * WIDER, MOST.budget);
   const button = (text: string, act: () => void) => (
@@ -234,7 +252,7 @@ function Outcome({ kept }: { readonly kept: StoreApi<Kept> }) {
         {standing.is === 'none' && (
           <>
             <b>{finds.length > 0 ? words.noOther(runs) : words.none(runs)}</b> {words.noProof}{' '}
-            {standing.blind.map((path) => `${words.blind(path)} `)}
+            {finds.length === 0 && `${caveatsOf(party.search, standing, lang).join(' ')} `}
             {last !== undefined && (finds.length > 0 ? words.lastFound : words.nearest)}
           </>
         )}

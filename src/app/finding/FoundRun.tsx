@@ -1,16 +1,12 @@
 import { type MouseEvent, type ReactNode, useMemo } from 'react';
 import { formatLink } from '../../link/link';
-import { RULES } from '../../scenario/schema';
-import { linkOfShown, type Shown, storyOf, summarised } from '../../search/expedition';
+import { circumstancesOf, linkOfShown, type Shown, storyOf } from '../../search/finds';
 import { changeView } from '../../store/store';
-import type { Lang } from '../../store/view';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
-import { texts as acting } from '../acting/texts';
 import { useUrl } from '../sharing/sharedLink';
-import { settingName, texts } from './findTexts';
-import { valuesText } from './wish';
+import { texts } from './findTexts';
 
 interface Props {
   readonly shown: Shown;
@@ -23,10 +19,7 @@ export function FoundRun({ shown, children }: Props) {
   const { store, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const words = texts[lang];
-  const link = useMemo(
-    () => linkOfShown(summarised(shown, (said) => circumstances(shown, said))),
-    [shown],
-  );
+  const link = useMemo(() => linkOfShown(shown), [shown]);
   const url = useUrl(link);
   const [copying, copy] = useCopy();
   const { deeds } = shown;
@@ -36,7 +29,10 @@ export function FoundRun({ shown, children }: Props) {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const hash = await formatLink(link);
-    changeView(store, { findOpen: false });
+    const { view, run } = store.getState();
+    // From one find to the next, the way back stays the one to where the first was asked for.
+    const from = run?.input.scenario.id === 'found' ? {} : { found: window.location.hash || '#/' };
+    changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...from } });
     // An entry of its own, so that Back returns.
     if (window.location.hash !== hash) window.history.pushState(null, '', hash);
     // On a phone the way in here is at the foot of the page.
@@ -46,23 +42,19 @@ export function FoundRun({ shown, children }: Props) {
 
   return (
     <>
-      {circumstances(shown, lang).map((line) => (
+      {circumstancesOf(shown, lang).map((line) => (
         <p key={line} className="find-means">
           {line}
         </p>
       ))}
       {deeds.length === 0 && shown.near === 1 && <p className="find-means">{words.noDeeds}</p>}
       <ol className="find-deeds">
-        {storyOf(shown, lang).map(({ at, words, isGiven }, i) => (
+        {storyOf(shown, lang).map(({ at, kind, words }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two deeds may be the same, and none ever moves
-          <li key={i} data-given={isGiven || undefined}>
-            <span className="mono">{printTime(at)}</span> {words}
+          <li key={i} data-kind={kind}>
+            <span className="mono">{printTime(at)}</span> <span>{words}</span>
           </li>
         ))}
-        <li>
-          <span className="mono">{printTime(shown.at)}</span>{' '}
-          <b>{shown.says?.[lang] ?? words.nearestInstant}</b>
-        </li>
       </ol>
       <p className="find-buttons">
         <a className="btn primary" href={url} data-next="" onClick={(event) => void open(event)}>
@@ -75,25 +67,4 @@ export function FoundRun({ shown, children }: Props) {
       </p>
     </>
   );
-}
-
-/** What it has otherwise than the document that it was made of, as lines. */
-function circumstances({ document, given, settings }: Shown, lang: Lang) {
-  const words = texts[lang];
-  const off = RULES.filter((rule) => settings[`cluster.etcd.rules.${rule}`] === false);
-  const others = Object.entries(settings)
-    .filter(([path]) => !off.some((rule) => path.endsWith(`.rules.${rule}`)))
-    .map(([path, value]) => `${settingName(path, lang)}: ${valueWords(value, lang)}`);
-  return [
-    ...off.map((rule) => `${words.without} ${acting[lang].rule[rule]}`),
-    [...others, words.seed(String(document.seed)), ...(given === null ? [words.besides] : [])].join(
-      ' · ',
-    ),
-  ];
-}
-
-function valueWords(value: unknown, lang: Lang): string {
-  if (typeof value === 'boolean') return value ? texts[lang].isOn : texts[lang].isOff;
-  const { min, max } = Object(value);
-  return min !== undefined && max !== undefined ? texts[lang].range(min, max) : valuesText([value]);
 }

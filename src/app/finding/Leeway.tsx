@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
+import { RULE_WORDS } from '../../components/etcd/ruleWords';
 import { KINDS, RULES } from '../../scenario/schema';
+import { ruleOffWords, settingName } from '../../search/finds';
 import { mischiefIn } from '../../search/mischief';
 import type { Search } from '../../search/question';
 import { printNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { texts as acting } from '../acting/texts';
-import { settingName, texts } from './findTexts';
+import { texts } from './findTexts';
 import { CODE } from './GoalSentence';
 import type { Understood, Wish } from './wish';
 
@@ -28,10 +29,12 @@ export function Leeway({ wish, understood, isHere, onChange }: Props) {
     <details className="find-leeway">
       <summary>
         {words.vary}{' '}
-        <span>
-          {usual === null ? where : words.summary(where, deeds, printNumber(budget))}
-          {off.length > 0 && ` · ${words.rulesOff(off.length)}`}
-        </span>
+        <span>{usual === null ? where : words.summary(where, deeds, printNumber(budget))}</span>
+        {off.map((rule) => (
+          <span key={rule} className="find-off">
+            {ruleOffWords(rule, lang)}
+          </span>
+        ))}
       </summary>
       {done !== null && (
         <Row name={words.where}>
@@ -69,8 +72,8 @@ function Choices(
       {label}
       <input
         {...CODE}
-        inputMode="numeric"
-        size={name === 'budget' ? 8 : 3}
+        inputMode={name === 'until' ? 'text' : 'numeric'}
+        size={{ budget: 8, until: 5, deeds: 3, seed: 3 }[name]}
         placeholder={String(usual[name])}
         value={wish.numbers[name] ?? usual[name]}
         onChange={({ target }) => onChange({ numbers: { ...wish.numbers, [name]: target.value } })}
@@ -80,15 +83,17 @@ function Choices(
   return (
     <>
       <Row name={words.faults}>
-        {KINDS.filter((kind) => mischiefIn(cluster, [kind]).length > 0).map((kind) => (
-          <Tick
-            key={kind}
-            isOn={kinds.includes(kind)}
-            onChange={() => onChange({ kinds: toggled(KINDS, kinds, kind) })}
-          >
-            {words.kinds[kind]}
-          </Tick>
-        ))}
+        {KINDS.filter((kind) => kinds.includes(kind) || mischiefIn(cluster, [kind]).length > 0).map(
+          (kind) => (
+            <Tick
+              key={kind}
+              isOn={kinds.includes(kind)}
+              onChange={() => onChange({ kinds: toggled(KINDS, kinds, kind) })}
+            >
+              {words.kinds[kind]}
+            </Tick>
+          ),
+        )}
         {number('deeds', words.deeds)}
       </Row>
       {Object.keys(settings).length > 0 && (
@@ -120,7 +125,7 @@ function Choices(
               isOn={wish.off.includes(rule)}
               onChange={() => onChange({ off: toggled(RULES, wish.off, rule) })}
             >
-              {acting[lang].rule[rule]}
+              {RULE_WORDS[lang][rule]}
             </Tick>
           ))}
         </Row>
@@ -131,7 +136,10 @@ function Choices(
         </Tick>
         {number('seed', words.searchSeed)}
       </Row>
-      <Row name={words.budget}>{number('budget', words.runs)}</Row>
+      <Row name={words.budget}>
+        {number('budget', words.runs)}
+        {number('until', words.until)}
+      </Row>
     </>
   );
 }

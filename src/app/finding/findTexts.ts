@@ -1,5 +1,3 @@
-import type { Lang } from '../../store/view';
-
 const en = {
   title: 'Find me a run where …',
   close: 'Close',
@@ -45,7 +43,6 @@ const en = {
   vary: 'What may vary',
   summary: (where: string, deeds: number, budget: string) =>
     `${where} · up to ${deeds} ${deeds === 1 ? 'deed' : 'deeds'} · ${budget} runs`,
-  rulesOff: (count: number) => `${count} ${count === 1 ? 'rule' : 'rules'} off`,
   where: 'Where',
   plain: 'a plain cluster',
   here: 'this scenario',
@@ -66,24 +63,10 @@ const en = {
   deeds: 'in one run at most',
   settings: 'Settings to try',
   valuesOf: (name: string) => `Values of: ${name}`,
-  setting: {
-    'cluster.etcd.members': 'members of etcd',
-    'cluster.etcd.preVote': 'pre-vote',
-    'cluster.etcd.checkQuorum': 'quorum check',
-    'cluster.etcd.maxSizePerMessage': 'bytes in a message (0: one entry)',
-    'cluster.etcd.fsync': 'time to write to disk',
-    'cluster.etcd.readOnly': 'how a leader answers reads',
-    'cluster.clients.steady-reader.consistency': 'what the reader asks for',
-    'cluster.network.latency': 'time in the network',
-    'cluster.nodes': 'nodes',
-  },
   rules: 'Raft without the rule',
-  without: 'Without the rule:',
-  isOff: 'off',
-  isOn: 'on',
-  range: (min: string, max: string) => `${min} to ${max}`,
   budget: 'Budget',
   runs: 'runs at most',
+  until: 'each as long as',
   search: 'Search',
   searchHere: 'That was asked elsewhere: search anew here',
   lastFound: 'This is the last one found.',
@@ -99,14 +82,10 @@ const en = {
   shrunk: (from: number, to: number) =>
     `Shrunk from ${from} ${from === 1 ? 'deed' : 'deeds'} to\u00a0${to}.`,
   none: (runs: string) => `None in ${runs} ${runs === '1' ? 'run' : 'runs'}.`,
-  noOther: (runs: string) => `No other in ${runs} runs.`,
+  noOther: (runs: string) => `No other way in ${runs} runs.`,
   noProof: 'That is no proof.',
   nearest: 'Here is the nearest one.',
-  blind: (path: string) => `The path ${path} led nowhere in any of them: is it spelt right?`,
-  seed: (seed: string) => `seed ${seed}`,
-  besides: 'the scenario’s own steps happen too',
   noDeeds: 'Nothing has to be done to it.',
-  nearestInstant: 'Here it comes nearest',
   open: 'Open at that instant',
   copy: { idle: 'Copy link', copied: 'Copied', failed: 'Could not copy' },
   lookAgain: 'Look for another',
@@ -149,7 +128,6 @@ const ko: typeof en = {
   asText: '텍스트로',
   vary: '바꿔 볼 것',
   summary: (where, deeds, budget) => `${where} · 행동 ${deeds}개까지 · ${budget}번 실행`,
-  rulesOff: (count) => `규칙 ${count}개 끔`,
   where: '어디서',
   plain: '기본 클러스터',
   here: '이 시나리오',
@@ -170,24 +148,10 @@ const ko: typeof en = {
   deeds: '한 실행에 최대',
   settings: '시도할 설정',
   valuesOf: (name) => `${name}의 값`,
-  setting: {
-    'cluster.etcd.members': 'etcd 멤버 수',
-    'cluster.etcd.preVote': '사전 투표',
-    'cluster.etcd.checkQuorum': '과반수 확인',
-    'cluster.etcd.maxSizePerMessage': '메시지당 바이트 (0: 항목 하나)',
-    'cluster.etcd.fsync': '디스크에 쓰는 시간',
-    'cluster.etcd.readOnly': '리더가 읽기에 답하는 방식',
-    'cluster.clients.steady-reader.consistency': '읽는 쪽이 요청하는 일관성',
-    'cluster.network.latency': '네트워크 지연',
-    'cluster.nodes': '노드 수',
-  },
   rules: '꺼 둘 Raft 규칙',
-  without: '끈 규칙:',
-  isOff: '끔',
-  isOn: '켬',
-  range: (min, max) => `${min}~${max}`,
   budget: '한도',
   runs: '최대 실행 횟수',
+  until: '한 실행의 길이',
   search: '찾기',
   searchHere: '다른 곳에서 찾은 결과예요. 여기서 새로 찾기',
   lastFound: '마지막으로 찾은 실행이에요.',
@@ -202,14 +166,10 @@ const ko: typeof en = {
   another: (runs) => `${runs}번 만에 하나 더 찾았어요.`,
   shrunk: (from, to) => `한 일을 ${from}개에서 ${to}개로 줄였어요.`,
   none: (runs) => `${runs}번 실행했지만 없었어요.`,
-  noOther: (runs) => `${runs}번 실행했지만 다른 것은 없었어요.`,
+  noOther: (runs) => `${runs}번 실행했지만 다른 방법은 없었어요.`,
   noProof: '없다는 증명은 아니에요.',
   nearest: '가장 가까웠던 실행이에요.',
-  blind: (path) => `${path} 경로에는 어느 실행에서도 값이 없었어요. 철자가 맞나요?`,
-  seed: (seed) => `시드 ${seed}`,
-  besides: '시나리오가 원래 하는 일에 더해서',
   noDeeds: '아무것도 하지 않아도 돼요.',
-  nearestInstant: '가장 가까운 순간',
   open: '그 순간 열기',
   copy: { idle: '링크 복사', copied: '복사했어요', failed: '복사하지 못했어요' },
   lookAgain: '다른 것 찾기',
@@ -217,9 +177,3 @@ const ko: typeof en = {
 };
 
 export const texts = { en, ko };
-
-/** Plain words for the usual settings; any other goes by its path. */
-export function settingName(path: string, lang: Lang): string {
-  const names: Readonly<Record<string, string>> = texts[lang].setting;
-  return names[path] ?? path;
-}

@@ -1,8 +1,9 @@
 import type { Scouted } from '../../player/scouting';
 import type { Reply, Request } from '../../player/wire';
-import { byWorth, type Report } from '../../search/expedition';
+import type { Report } from '../../search/expedition';
+import { byWorth, type Doubts, doubtsOfAll, wayOf } from '../../search/finds';
 import type { Refusal } from '../../search/goals';
-import { type Ask, searchOf } from '../../search/question';
+import { type Ask, type Search, searchOf } from '../../search/question';
 
 /** Deals the expeditions of a search to workers, and tells what one machine would that made them one after another. */
 
@@ -10,13 +11,8 @@ export type Standing =
   | { readonly is: 'searching'; readonly runs: number; readonly isShrinking: boolean }
   /** `runs` = of its own expedition and all lower ones. */
   | { readonly is: 'found'; readonly runs: number; readonly report: Report }
-  /** `nearest`: null = nothing came near. `blind` = paths that led nowhere in any run. */
-  | {
-      readonly is: 'none';
-      readonly runs: number;
-      readonly nearest: Report | null;
-      readonly blind: readonly string[];
-    }
+  /** `nearest`: null = nothing came near. */
+  | ({ readonly is: 'none'; readonly runs: number; readonly nearest: Report | null } & Doubts)
   | { readonly is: 'cancelled'; readonly runs: number }
   | ({ readonly is: 'refused' } & Refusal)
   | { readonly is: 'failed'; readonly message: string };
@@ -27,7 +23,7 @@ export type Scout = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'on
 export class SearchParty {
   /** What it has told as found, in order. */
   readonly finds: Report[] = [];
-  private expeditions: readonly number[];
+  search: Search;
   private readonly reports = new Map<number, Report>();
   private readonly underWay = new Map<number, Scouted>();
   private scouts: Scout[] = [];
@@ -41,11 +37,11 @@ export class SearchParty {
     private readonly crew: { readonly size: number; readonly hire: () => Scout },
     private readonly tell: (standing: Standing) => void,
   ) {
-    this.expeditions = searchOf(ask).expeditions;
+    this.search = searchOf(ask);
   }
 
-  get budget(): number {
-    return this.expeditions.reduce((sum, runs) => sum + runs, 0);
+  private get expeditions(): readonly number[] {
+    return this.search.expeditions;
   }
 
   /** To the next find that is not one of those before, or to the end of the budget. */
@@ -62,7 +58,7 @@ export class SearchParty {
     const last = this.expeditions.length - 1;
     const before = this.expeditions[last];
     this.ask = { ...this.ask, budget };
-    this.expeditions = searchOf(this.ask).expeditions;
+    this.search = searchOf(this.ask);
     if (this.expeditions[last] !== before) this.reports.delete(last);
     [this.judged, this.judgedRuns] = [0, 0];
     this.goOn();
@@ -129,16 +125,15 @@ export class SearchParty {
       is: 'none',
       runs: this.judgedRuns,
       nearest: first !== undefined && first.best.near > 0 && first.best.near < 1 ? first : null,
-      blind: first?.blind.filter((path) => all.every(({ blind }) => blind.includes(path))) ?? [],
+      ...doubtsOfAll(all),
     });
     return true;
   }
 
-  /** Several expeditions may shrink what they find to the same run. */
+  /** Many expeditions find the same, a little earlier or at another machine. */
   private isNew(report: Report | undefined): boolean {
     return (
-      report?.best.near === 1 &&
-      !this.finds.some(({ best }) => best.fingerprint === report.best.fingerprint)
+      report?.best.near === 1 && !this.finds.some(({ best }) => wayOf(best) === wayOf(report.best))
     );
   }
 

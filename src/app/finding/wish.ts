@@ -32,7 +32,7 @@ export interface Wish extends Sentence {
   readonly keepsSeed: boolean;
   readonly kinds: readonly Kind[] | null;
   readonly off: NonNullable<Ask['off']>;
-  readonly numbers: Readonly<Partial<Record<'deeds' | 'budget' | 'seed', string>>>;
+  readonly numbers: Readonly<Partial<Record<'deeds' | 'budget' | 'seed' | 'until', string>>>;
   /** Those that were touched, by their paths. */
   readonly settings: Readonly<Record<string, Setting>>;
   /** Whether those vary that were not. */
@@ -45,9 +45,11 @@ export interface Setting {
   readonly values: string;
 }
 
+/** Whoever writes no unit means seconds. */
+const durationIn = (text: string) => text.replaceAll(' ', '').replace(/\d$/, '$&s');
+
 export function sentenceOfPieces(pieces: readonly Piece[], lasts: string | null): Sentence {
-  // Whoever writes no unit means seconds.
-  const duration = lasts?.replaceAll(' ', '').replace(/\d$/, '$&s');
+  const duration = lasts && durationIn(lasts);
   return {
     pieces,
     lasts,
@@ -70,7 +72,7 @@ function settingsOf(settings: Settings, isOn: boolean): Record<string, Setting> 
 
 /** A lesson's question, or without one the first ready question. */
 export function wishOf(find?: Closing['find']): Wish {
-  const numbers = (['deeds', 'budget', 'seed'] as const).flatMap((name) =>
+  const numbers = (['deeds', 'budget', 'seed', 'until'] as const).flatMap((name) =>
     find?.[name] === undefined ? [] : [[name, String(find[name])]],
   );
   return {
@@ -107,7 +109,11 @@ export function understand(wish: Wish, document: Written | null): Understood {
   // What may vary stays in sight while the sentence is being written.
   const any = 'problem' in own ? refusing(() => searchOf({ goal: ANYTHING, ...where })) : own;
   const usual = 'problem' in any ? null : any;
-  const settings = { ...settingsOf(usual?.settings ?? {}, wish.variesUsual), ...wish.settings };
+  const settings = {
+    ...settingsOf(usual?.offered ?? {}, false),
+    ...settingsOf(usual?.settings ?? {}, wish.variesUsual),
+    ...wish.settings,
+  };
   if ('problem' in own) return { usual, settings, ask: own };
   const ask = refusing((): Ask => {
     const ticked = Object.entries(settings).filter(([, { isOn }]) => isOn);
@@ -115,7 +121,12 @@ export function understand(wish: Wish, document: Written | null): Understood {
     const whole: Ask = {
       goal: wish.text.trim(),
       ...where,
-      ...Object.fromEntries(numbers.map(([name, text]) => [name, numberIn(name, text)])),
+      ...Object.fromEntries(
+        numbers.map(([name, text]) => [
+          name,
+          name === 'until' ? durationIn(text) : numberIn(name, text),
+        ]),
+      ),
       ...(wish.kinds !== null && { kinds: wish.kinds }),
       settings: Object.fromEntries(ticked.map(([path, one]) => [path, valuesIn(path, one.values)])),
       keepsSeed: wish.keepsSeed,

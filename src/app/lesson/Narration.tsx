@@ -26,10 +26,23 @@ export function Narration() {
           <Asking />
           <StepButtons lesson={lesson} />
           <NoteMargin code={lesson.step.noteRef} />
+          <WholeStory />
         </>
       )}
       <Hint />
     </section>
+  );
+}
+
+/** A run that was searched for opens at its last step: what has led there stands under it. */
+export function WholeStory() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  if (scenario?.id !== 'found') return null;
+  return (
+    <div className="sentences whole-story">
+      <Lines lang={lang} text={scenario.summary[lang]} />
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 import { type RefObject, useCallback } from 'react';
-import { changeView } from '../../store/store';
+import { changeView, type Store } from '../../store/store';
 import { otherLang } from '../../store/view';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
@@ -14,7 +14,7 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
     (command: LessonCommand) => {
       switch (command) {
         case 'next':
-          return moves.next();
+          return offersSearch(store) ? changeView(store, { findOpen: 'lesson' }) : moves.next();
         case 'back':
           return moves.back();
         case 'again':
@@ -39,6 +39,19 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
     [moves, screening, store, stage],
   );
   useKeyboard(lessonCommandFor, run, letterKeys);
+}
+
+/** Lessons whose search a clicker has opened. */
+const offered = new Set<string>();
+
+/** A clicker has no other key to get to the search at a lesson's end with; it does so once, and leads on after that. */
+function offersSearch(store: Store): boolean {
+  const { place, run, view } = store.getState();
+  if (!view.presenting || place.page !== 'lesson' || run === null) return false;
+  const { id, lesson, closing } = run.input.scenario;
+  if (closing?.find === undefined || place.step < lesson.length || offered.has(id)) return false;
+  offered.add(id);
+  return true;
 }
 
 const OPTIONS = '[data-option]:enabled';

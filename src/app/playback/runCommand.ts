@@ -5,7 +5,8 @@ import { changeView, type Store, select } from '../../store/store';
 import { togglePresenting, type View } from '../../store/view';
 import { walkToCause, walkToEffect } from '../inspector/walking';
 import type { Command } from '../shell/keymap';
-import { backToLesson } from './depth';
+import { backToLesson, isFound } from './depth';
+import { toLessonBefore } from './lessonSteps';
 import type { Session } from './session';
 
 /** What each command does. The keyboard speaks in commands; buttons call the same functions. */
@@ -76,7 +77,8 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
   console: changing(() => ({ consoleOpen: true, consoleLine: '' })),
   palette: changing(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
   share: changing(({ shareOpen }) => ({ shareOpen: !shareOpen })),
-  depth: ({ store, session }) => void backToLesson(store, session),
+  depth: ({ store, session }) =>
+    isFound(store.getState()) ? toLessonBefore(store) : void backToLesson(store, session),
   black({ store, session }) {
     session.pause();
     changeView(store, { isBlack: true });

@@ -2,6 +2,7 @@ import { changeView } from '../../store/store';
 import { useSay } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { Hint } from '../lesson/Hint';
+import { WholeStory } from '../lesson/Narration';
 import { useLesson } from '../lesson/useLesson';
 import { NoteMargin } from './NoteMargin';
 import { ConsoleButton, ModeSwitch, SearchButton, SeedField, ShareButton } from './TopBar';
@@ -15,6 +16,7 @@ export default function ArticleAfter() {
   return (
     <>
       {lesson !== null && <NoteMargin code={lesson.step.noteRef} />}
+      <WholeStory />
       <Hint />
       <ArticleSettings />
       {lesson !== null && (

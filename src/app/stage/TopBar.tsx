@@ -8,7 +8,8 @@ import { secondLang } from '../../store/view';
 import { useSay } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useLesson } from '../lesson/useLesson';
-import { backToLesson } from '../playback/depth';
+import { backToLesson, isFound } from '../playback/depth';
+import { toLessonBefore } from '../playback/lessonSteps';
 import { EditButton } from '../sharing/EditButton';
 import { FindButton, KeysButton, LangButton, ThemeButton } from './ViewButtons';
 
@@ -101,6 +102,12 @@ export function LessonButton() {
   const say = useSay();
   const { store, session } = useOrrery();
   const isWatched = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
+  if (useOrreryState(isFound))
+    return (
+      <button type="button" className="btn" onClick={() => toLessonBefore(store)}>
+        {say('bar.back')} <kbd>E</kbd>
+      </button>
+    );
   if (!isWatched) return null;
   return (
     <button type="button" className="btn" onClick={() => void backToLesson(store, session)}>

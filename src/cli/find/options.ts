@@ -35,6 +35,7 @@ Where, and what may vary
   --vary PATH=a,b   this field of the document varies, in place of the usual ones; repeatable;
                     also a range, 3..7 or 1ms..40ms, for up to ${STEPS} values at even distances
   --fixed           no setting varies
+  --until TIME      how long each run is (default: the scenario's; 10s of etcd, 60s of Kubernetes)
   --keep-seed       the scenario's seed stays
 
 How long, and by whom
@@ -49,7 +50,8 @@ What comes out
   --out FILE        the best run as a scenario file
   --base URL        where links lead (default: ${BASE}, as after npm start)
 
-Exit 0 = it has searched, whether or not it has found; 2 = the call is invalid. More in docs/find.md.
+Exit 0 = it has searched, whether or not it has found; 2 = the call is invalid;
+1 = the model has failed in runs with all of Raft's rules. More in docs/find.md.
 `;
 
 const text = { type: 'string' } as const;
@@ -61,6 +63,7 @@ const OPTIONS = {
   kinds: text,
   vary: { ...text, multiple: true },
   fixed: flag,
+  until: text,
   'keep-seed': flag,
   budget: text,
   seed: text,
@@ -110,6 +113,7 @@ export function readOptions(args: readonly string[]) {
     ...(deeds !== undefined && { deeds }),
     ...(seed !== undefined && { seed }),
     ...(settings !== undefined && { settings }),
+    ...(values.until !== undefined && { until: values.until }),
     ...(kinds !== undefined && { kinds }),
   };
   return {

@@ -1,21 +1,28 @@
 import { verbOf } from '../../components/list';
 import { ENGINE, formatLink } from '../../link/link';
-import { linkOfShown, type Report, type Shown, secondsOf, storyOf } from '../../search/expedition';
+import type { Report } from '../../search/expedition';
+import {
+  caveatsOf,
+  circumstancesOf,
+  type Doubts,
+  linkOfShown,
+  type Shown,
+  secondsOf,
+  storyOf,
+} from '../../search/finds';
 import type { Search } from '../../search/question';
 import type { Options } from './options';
 
 /** What `npm run find` prints. Nothing in it tells how long it took or who did it: the same call gives the same text. */
 
 /** The reports of a shard, added up. */
-export interface Tally {
+export interface Tally extends Doubts {
   readonly expeditions: number;
   readonly runs: number;
   readonly shrinking: number;
   readonly finds: number;
   /** The simplest find, else the run that came nearest; null = no expedition has ended. */
   readonly best: Report | null;
-  /** Paths that have led nowhere in any run. */
-  readonly blind: readonly string[];
 }
 
 export interface Teller {
@@ -56,17 +63,15 @@ export function asLines(search: Search, { base, shard, shards }: Options): Telle
 }
 
 export function inWords(search: Search, { base, shard, shards }: Options): Teller {
-  const plain = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
   async function told(shown: Shown): Promise<string> {
-    const { at, says, about, settings, document } = shown;
-    const given = Object.entries(settings).map(([path, value]) => `${path}: ${plain(value)}`);
-    const there = says === null ? 'here it comes nearest' : `${what}: ${says.en}`;
     // The number of an event says nothing here; the link selects it.
-    const where = /^(event\/|$)/.test(about) ? '' : ` (${about})`;
+    const where = /^(event\/|$)/.test(shown.about) ? '' : ` (${shown.about})`;
+    const asked = shown.says === null ? '' : `${what}: `;
     const lines = [
-      [`seed ${document.seed}`, ...given].join(', '),
-      ...[...storyOf(shown, 'en'), { at, words: `→ ${there}${where}` }].map(
-        (one) => `${secondsOf(one.at).padStart(9)}  ${one.words}`,
+      ...circumstancesOf(shown, 'en'),
+      ...storyOf(shown, 'en').map(
+        ({ at, kind, words }) =>
+          `${secondsOf(at).padStart(9)}  ${kind === 'end' ? `→ ${asked}${words}${where}` : words}`,
       ),
       await linkOf(shown, base),
     ];
@@ -90,7 +95,7 @@ export function inWords(search: Search, { base, shard, shards }: Options): Telle
       const shrunk = deedsBefore > length ? `, shrunk from ${deedsBefore}` : '';
       return `${head}, with ${counted(length, 'deed')}${shrunk}:\n${await told(best)}\n`;
     },
-    async end({ runs, finds, best, blind }, isInterrupted) {
+    async end({ runs, finds, best, ...doubts }, isInterrupted) {
       if (best === null)
         return isInterrupted
           ? 'Interrupted before any expedition had ended.\n'
@@ -106,11 +111,8 @@ export function inWords(search: Search, { base, shard, shards }: Options): Telle
         best.best.near > 0
           ? `None ${among}; here is the nearest one:\n${await told(best.best)}`
           : `None ${among}, and none came near.\n`,
-        ...blind.map(
-          (path) =>
-            `The path ${path} led nowhere in any run; npm run sim -- SCENARIO --json shows the paths of a run under "outcome".\n`,
-        ),
-        'That is no proof that there is none: a larger --budget, another --seed or more --deeds may find one.\n',
+        ...caveatsOf(search, doubts, 'en').map((line) => `${line}\n`),
+        'That is no proof that there is none: a larger --budget, another --seed, more --deeds or a later --until may find one.\n',
       ].join('');
     },
   };

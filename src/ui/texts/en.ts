@@ -1,5 +1,6 @@
 /** The page's own words in English. Kubernetes' and etcd's own messages never pass through here. */
 export const en = {
+  'bar.back': 'Back',
   'bar.gallery': 'Lessons',
   'page.black': 'The screen is black. Press . or click to go on.',
   'bar.mode': 'How to go through it',

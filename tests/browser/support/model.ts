@@ -3,5 +3,6 @@ export { formatLink } from '../../../src/link/link';
 export { historyOf } from '../../../src/player/history';
 export { readDocument } from '../../../src/scenario/read';
 export { parseScenario } from '../../../src/scenario/yaml';
-export { explore, linkOfShown } from '../../../src/search/expedition';
+export { explore } from '../../../src/search/expedition';
+export { linkOfShown } from '../../../src/search/finds';
 export { searchOf } from '../../../src/search/question';
