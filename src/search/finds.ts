@@ -75,6 +75,8 @@ export function shownOf({ plan, done, peak }: Trial, search: Search, parts: Part
 
 const both = (say: (lang: Lang) => string): Bilingual => ({ en: say('en'), ko: say('ko') });
 
+/** Microseconds after a deed at which its step stops: at its own instant there is nothing to see yet. */
+const SEEN = 100_000;
 /** As many steps as a lesson may have, and as many letters as a text. */
 const MOST = { steps: 20, letters: 2_000 };
 
@@ -97,7 +99,10 @@ function tellingOf(shown: Shown, title: Bilingual): Written {
   const named = both((lang) => (shown.says === null ? texts[lang].notFound : '') + title[lang]);
   return {
     metadata: { name: 'found', title: named, summary: told('\n') },
-    lesson: stops.map((at) => ({ stop: writtenDuration(at), say: told(' · ', at) })),
+    lesson: stops.map((at, i) => {
+      const halfway = Math.floor(((stops[i + 1] ?? at) - at) / 2);
+      return { stop: writtenDuration(at + Math.min(SEEN, at, halfway)), say: told(' · ', at) };
+    }),
   };
 }
 

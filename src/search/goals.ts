@@ -66,7 +66,15 @@ function web(replicas: number, cpu: number, namespace = 'default'): Written {
 
 const KUBERNETES: Ground = {
   name: 'kubernetes',
-  document: { until: '60s', cluster: { nodes: 3, etcd: { members: 1 } }, objects: [web(3, 2)] },
+  document: {
+    until: '60s',
+    cluster: {
+      nodes: 3,
+      etcd: { members: 1 },
+      images: { 'web:1': { missing: false }, 'web:2': { missing: false } },
+    },
+    objects: [web(3, 2)],
+  },
   settings: { 'cluster.nodes': [2, 3] },
   // With the control plane gone for good everything stands still, which surprises nobody.
   kinds: ['crashes', 'cuts', 'kubectl'],

@@ -221,7 +221,7 @@ describe('a search', () => {
     expect(best.deeds).toHaveLength(1);
   });
 
-  it('hands back a run whose steps stop at each deed, and last at its instant', async () => {
+  it('hands back a run whose steps stop behind each deed, and last at its instant', async () => {
     const { best } = await first({
       goal: 'no-write for 30s',
       kinds: ['crashes'],
@@ -230,8 +230,10 @@ describe('a search', () => {
     });
     expect(best.deeds.map(({ action }) => action.do)).toEqual(['crash', 'crash']);
     const { lesson } = scenarioOf(best.document);
-    const instants = new Set([0, ...best.deeds.map(({ at }) => at), best.at]);
-    expect(lesson.map(({ stop }) => stop)).toEqual([...instants].map((at) => ({ at })));
+    const instants = [...new Set([0, ...best.deeds.map(({ at }) => at), best.at])];
+    const stops = lesson.map(({ stop }) => ('at' in stop ? stop.at : -1));
+    expect(stops.map((stop) => instants.findLast((at) => at <= stop))).toEqual(instants);
+    expect(stops.at(-1)).toBe(best.at);
     expect(lesson.at(-1)?.say[0]?.text.en).toMatch(/since it sent “put count=\d+”/);
   });
 
