@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/link/link';
-import { expect, expectAccessible, fingerprint, open, ready, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, fingerprint, open, ready, test } from './support/test';
 
 interface Shot {
   readonly at: number;
@@ -433,17 +433,20 @@ for (const [width, height, theme] of [
   [1024, 768, 'projector'],
   [390, 844, 'light'],
 ] as const) {
-  test(`the row and its sheets are accessible at ${width}×${height}, ${theme}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
-    await deed(page, 'stop');
-    // All sheets are made of the same controls: their colours are seen in one of them, their order in each once.
-    for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
-      await sheet(page, name);
-      await expectAccessible(page);
-      await page.keyboard.press('Escape');
-    }
-  });
+  const when = width === 1440 ? {} : FULL_RUN;
+  test(
+    `the row and its sheets are accessible at ${width}×${height}, ${theme}`,
+    when,
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
+      await deed(page, 'stop');
+      // All sheets are made of the same controls: their colours are seen in one of them, their order in each once.
+      for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
+        await sheet(page, name);
+        await expectAccessible(page);
+        await page.keyboard.press('Escape');
+      }
+    },
+  );
 }

@@ -288,7 +288,7 @@ describe('whoever watches', () => {
     expect(all).toEqual(['ADDED a', 'ADDED b', 'ADDED c']);
   });
 
-  it.each([1, 2, 3])(
+  it.each(process.env.ORRERY_FULL === '1' ? [1, 2, 3] : [1])(
     'hears each change once and in order, whichever member of etcd dies (seed %i)',
     (seed) => {
       const cluster = quiet({ seed });
