@@ -87,8 +87,8 @@ lesson:
     lasts: 2500ms
     facts: { gap: { between: [calm-told, saved] } }
     clauses:
-      - en: "{gap} later the disk has it, too."
-        ko: "{gap} 뒤에는 디스크에도 있어요."
+      - en: "{gap} after that “ok” the disk has it, too."
+        ko: "“ok”보다 {gap} 늦게 디스크에도 기록돼요."
         when: { moment: saved }
       - en: No harm done. The rule seems needless.
         ko: 아무 탈이 없으니 쓸모없는 규칙 같아요.
@@ -114,7 +114,7 @@ lesson:
         ko: 디스크가 다 쓰기 전에 e2가 죽어요.
         when: { moment: crash }
       - en: It had x=2 only in its memory.
-        ko: x=2는 e2의 메모리에만 있었어요.
+        ko: e2는 x=2를 메모리에만 갖고 있었어요.
         when: { moment: crash }
     noteRef: E5
   - stop: { moment: back, plus: 10ms }

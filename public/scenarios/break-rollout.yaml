@@ -11,7 +11,7 @@ metadata:
   level: 1
   minutes: 3
 seed: 42
-until: 90s
+until: 100s
 rate: 1
 cluster:
   etcd: { members: 1 }
@@ -36,6 +36,7 @@ timeline:
               containers: [{ name: shop, image: "shop:1", resources: { requests: { cpu: 3800m } } }]
   - { at: 15s, name: close, do: cordon, node: node-d }
   - { at: 18s, name: update, do: setImage, object: deployment/web, image: "shop:2" }
+  - { at: 78s, name: reopen, do: uncordon, node: node-d }
 moments:
   closed: { when: { path: objects.nodes.node-d.spec.unschedulable, equals: true } }
   accepted: { when: { event: { type: printed }, after: update } }
@@ -45,6 +46,13 @@ moments:
     when:
       path: objects.deployments.default/web.status.conditions.Progressing.reason
       equals: ProgressDeadlineExceeded
+  first: { when: { path: "pods.images.shop:2.ready", equals: 1 } }
+  second: { when: { path: "pods.images.shop:2.ready", equals: 2 } }
+  done:
+    when:
+      path: objects.deployments.default/web.status.conditions.Progressing.reason
+      equals: NewReplicaSetAvailable
+      after: reopen
 poster: { moment: waited }
 expect:
   - { at: { moment: close }, path: pods.ready, equals: 3 }
@@ -53,9 +61,11 @@ expect:
       path: events.reasons.FailedScheduling.message,
       contains: 3 Insufficient cpu,
     }
-  - { path: "pods.images.shop:1.ready", equals: 3 }
-  - { path: "pods.images.shop:2.pending", equals: 1 }
-  - { path: "pods.images.shop:2.scheduled", equals: 0 }
+  - { at: { moment: reopen }, path: "pods.images.shop:1.ready", equals: 3 }
+  - { at: { moment: reopen }, path: "pods.images.shop:2.pending", equals: 1 }
+  - { at: { moment: reopen }, path: "pods.images.shop:2.scheduled", equals: 0 }
+  - { path: "pods.images.shop:2.ready", equals: 3 }
+  - { path: pods.active, equals: 3 }
   - { path: raft.violations, equals: 0 }
 figure: rollout
 lesson:
@@ -151,6 +161,18 @@ lesson:
         ko: 옛 버전이 계속 일하니 사용자는 아무것도 몰라요.
         when: { moment: late }
     noteRef: C3
+  - from: { moment: reopen }
+    stop: { moment: done, plus: 3s }
+    through: [{ moment: first }, { moment: second }]
+    show: [pods, nodes, least]
+    clauses:
+      - en: The node is opened again, and the new pod starts there.
+        ko: 그 노드를 다시 열자 새 파드가 거기서 시작해요.
+        when: { moment: first }
+      - en: Each old pod that goes makes room for the next.
+        ko: 옛 파드가 나간 자리에 다음 파드가 들어가요.
+        when: { moment: done }
+    noteRef: C3
 closing:
   takeaway:
     en: An update needs room for one more pod, or permission to run one less.
@@ -160,24 +182,29 @@ closing:
     en: With up to three pods the default lets none be missing. The deadline is shortened here; by default it is ten minutes.
     ko: 파드가 셋 이하면 기본값으로는 하나도 뺄 수 없어요. 기한은 여기서만 줄였고 기본값은 십 분이에요.
   challenge:
-    en: Get it going again. Or let Orrery search for another single deed that stops an update.
-    ko: 다시 움직이게 해 보세요. 업데이트를 멈추는 또 다른 행동 하나를 Orrery가 찾게 해도 돼요.
+    en: Go back, and get it going with node-d closed. Or let Orrery search for another single deed that stops an update.
+    ko: 돌아가서 node-d를 닫은 채로 끝내 보세요. 업데이트를 멈추는 또 다른 행동 하나를 Orrery가 찾게 해도 돼요.
   deeds:
-    - label: { en: Open node-d again, ko: node-d 다시 열기 }
-      at: 60s
-      after: 25s
-      rests: true
-      actions: [{ do: uncordon, node: node-d }]
-      because:
-        en: The new pod has room. Then each old pod that goes makes room for the next.
-        ko: 새 파드에 자리가 생겨요. 그 뒤로는 옛 파드가 나간 자리에 다음 파드가 들어가요.
     - label: { en: Let one pod be missing, ko: 하나는 빠져도 되게 하기 }
-      at: 60s
+      at: 52s
       after: 25s
       rests: true
       actions:
-        - do: kubectl
-          command: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+        - do: apply
+          objects:
+            - apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: web }
+              spec:
+                replicas: 3
+                progressDeadlineSeconds: 30
+                strategy: { rollingUpdate: { maxUnavailable: 1 } }
+                selector: { matchLabels: { app: web } }
+                template:
+                  metadata: { labels: { app: web } }
+                  spec:
+                    containers:
+                      - { name: shop, image: "shop:2", resources: { requests: { cpu: 3800m } } }
       because:
         en: An old pod goes first and makes room. The price is that at times only two serve.
         ko: 옛 파드가 먼저 나가 자리를 내줘요. 대신 둘만 일하는 때가 있어요.

@@ -4,7 +4,7 @@ import { parse, stringify } from 'yaml';
 import { withActions } from '../scenario/savedFile';
 import type { Report } from '../search/expedition';
 import { byWorth, doubtsOfAll } from '../search/finds';
-import { AskError } from '../search/goals';
+import { AskError } from '../search/grammar';
 import { type Ask, type Search, searchOf } from '../search/question';
 import { type Explorer, inThread, isFind, reportsOf, usableCores } from './find/crew';
 import { type Options, readOptions, USAGE } from './find/options';

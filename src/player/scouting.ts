@@ -3,7 +3,7 @@ import { runUntil } from '../kernel/run';
 import { compile } from '../scenario/compile';
 import { outcomeOf } from '../scenario/outcome';
 import { explore, type Report } from '../search/expedition';
-import { AskError, type Refusal } from '../search/goals';
+import { AskError, type Refusal } from '../search/grammar';
 import { type Ask, searchOf } from '../search/question';
 
 /** What a worker does that searches. Fetched with its first such call. */

@@ -63,6 +63,7 @@ class Expedition {
   private runs = 0;
   private shrinking = 0;
   private nearest = 0;
+  private isConstant = false;
   private failed: Failed | null = null;
   /** What is still to be drawn before any mischief comes a second time. */
   private deck: readonly Mischief[] = [];
@@ -83,7 +84,7 @@ class Expedition {
     const blind = search.goal.parts.flatMap(({ path, event, text }, i) =>
       this.read.has(i) ? [] : (path ?? (event === undefined ? [] : text)),
     );
-    const { runs, shrinking, failed } = this;
+    const { runs, shrinking, failed, isConstant } = this;
     return {
       expedition: number,
       runs,
@@ -92,6 +93,7 @@ class Expedition {
       best: shown,
       blind,
       failed,
+      isConstant,
     };
   }
 
@@ -142,7 +144,8 @@ class Expedition {
     return best;
   }
 
-  private count({ peak, failure }: Trial): void {
+  private count({ peak, failure, isConstant }: Trial): void {
+    this.isConstant ||= isConstant;
     if (failure !== null)
       this.failed = { message: failure, ...this.failed, runs: (this.failed?.runs ?? 0) + 1 };
     this.runs += 1;

@@ -11,7 +11,7 @@ import { compile } from '../scenario/compile';
 import { lookUp } from '../scenario/outcome';
 import { RULES } from '../scenario/schema';
 import type { Bilingual, UserAction } from '../scenario/types';
-import { NOT_IN_ETCD, type Written } from './goals';
+import { NOT_IN_ETCD, type Ready, type Written } from './goals';
 import { documentOf, type Search, scenarioOf } from './question';
 import type { Trial } from './trials';
 
@@ -28,8 +28,10 @@ export interface Shown {
   readonly step: number;
   readonly about: string;
   readonly fingerprint: string;
-  /** What is so there; null = it is only the nearest. */
-  readonly says: Bilingual | null;
+  /** What is so there. */
+  readonly says: Bilingual;
+  /** What has to be known of a document that nobody has chosen. */
+  readonly setup: Bilingual | null;
   /** What the search has added to the timeline, and what it has set otherwise, rules included. */
   readonly deeds: readonly UserAction[];
   readonly settings: Written;
@@ -61,16 +63,27 @@ export function shownOf({ plan, done, peak }: Trial, search: Search, parts: Part
   const changed = Object.entries(plan.settings).filter(
     ([path, value]) => value !== lookUp(search.document, path),
   );
-  const said = both((lang) => peak.says.map((one) => one[lang]).join('; ') || search.sentence);
+  const said = both((lang) => {
+    const { nearest, tooShort } = texts[lang];
+    const parts = peak.says.map((one) => one[lang]);
+    if (near === 1) return parts.join('; ') || search.sentence;
+    // Of what has to last, half the way is that it holds at all.
+    if (search.goal.lasts > 0 && near >= 0.5) parts.push(tooShort);
+    return parts.length === 0 ? nearest : `${nearest}: ${parts.join('; ')}`;
+  });
   const shown: Shown = {
     ...{ document, at, step, about, near },
-    says: near === 1 ? said : null,
+    says: said,
+    setup: search.staged?.setup ?? null,
     fingerprint: sha256Hex(canonicalJson(there)).slice(0, 8),
     deeds: timed.slice(own.length),
     given: isTold ? before : null,
     settings: Object.fromEntries(changed),
   };
-  return { ...shown, document: { ...document, ...tellingOf(shown, scenario.title) } };
+  return {
+    ...shown,
+    document: { ...document, ...tellingOf(shown, scenario.title, search.staged?.figure) },
+  };
 }
 
 const both = (say: (lang: Lang) => string): Bilingual => ({ en: say('en'), ko: say('ko') });
@@ -81,7 +94,7 @@ const SEEN = 100_000;
 const MOST = { steps: 20, letters: 2_000 };
 
 /** Whoever opens its link reads the whole story at once, and can go through it with a clicker, a step for each instant. */
-function tellingOf(shown: Shown, title: Bilingual): Written {
+function tellingOf(shown: Shown, title: Bilingual, figure: Ready['figure']): Written {
   const linesOf = (lang: Lang) => [
     ...circumstancesOf(shown, lang).map((words) => ({ at: 0, words })),
     ...storyOf(shown, lang).map(({ at, words }) => ({ at, words: `${secondsOf(at)}: ${words}` })),
@@ -96,12 +109,19 @@ function tellingOf(shown: Shown, title: Bilingual): Written {
         .slice(0, MOST.letters),
     );
   const stops = [...new Set(linesOf('en').map(({ at }) => at))].slice(-MOST.steps);
-  const named = both((lang) => (shown.says === null ? texts[lang].notFound : '') + title[lang]);
+  const named = both((lang) => (shown.near < 1 ? texts[lang].notFound : '') + title[lang]);
   return {
     metadata: { name: 'found', title: named, summary: told('\n') },
+    ...(figure && { figure: figure.name }),
     lesson: stops.map((at, i) => {
       const halfway = Math.floor(((stops[i + 1] ?? at) - at) / 2);
-      return { stop: writtenDuration(at + Math.min(SEEN, at, halfway)), say: told(' · ', at) };
+      // The first step shows the cluster as it is before anything is done.
+      const stop = writtenDuration(at + (at === 0 ? halfway : Math.min(SEEN, halfway)));
+      return {
+        stop,
+        say: told(' · ', at),
+        ...(figure && i === 0 && { from: stop, show: figure.show }),
+      };
     }),
   };
 }
@@ -131,7 +151,7 @@ export const secondsOf = (at: Micros) => `${(Math.floor(at / 1_000) / 1_000).toF
 
 /** All that is done in a run, in order, and last what has come of it: a stuck rollout makes no sense without the update. */
 export function storyOf({ given, deeds, at, says }: Shown, lang: Lang) {
-  const { anyway, nearest } = texts[lang];
+  const { anyway } = texts[lang];
   const lines = (all: readonly UserAction[], kind: 'given' | 'deed') =>
     all.map(({ at, action }) => ({
       at,
@@ -141,11 +161,11 @@ export function storyOf({ given, deeds, at, says }: Shown, lang: Lang) {
   const done = [...lines(given ?? [], 'given'), ...lines(deeds, 'deed')].sort(
     (a, b) => a.at - b.at,
   );
-  return [...done, { at, kind: 'end' as const, words: says?.[lang] ?? nearest }];
+  return [...done, { at, kind: 'end' as const, words: says[lang] }];
 }
 
 /** What a run has otherwise than the document that it was made of, as lines. */
-export function circumstancesOf({ document, given, settings }: Shown, lang: Lang): string[] {
+export function circumstancesOf({ document, given, settings, setup }: Shown, lang: Lang): string[] {
   const words = texts[lang];
   const off = RULES.filter((rule) => settings[`cluster.etcd.rules.${rule}`] === false);
   const valueWords = (value: unknown): string => {
@@ -161,6 +181,7 @@ export function circumstancesOf({ document, given, settings }: Shown, lang: Lang
         `${settingName(path, lang)}: ${valueWords(value)}${NOT_IN_ETCD.includes(path) ? ` (${words.notInEtcd})` : ''}`,
     );
   return [
+    ...(setup === null ? [] : [setup[lang]]),
     ...off.map((rule) => ruleOffWords(rule, lang)),
     [...others, words.seed(String(document.seed)), ...(given === null ? [words.besides] : [])].join(
       ' · ',
@@ -189,6 +210,8 @@ export interface Doubts {
   /** Parts of the sentence that had nothing to read in any run: paths, and `event …`. */
   readonly blind: readonly string[];
   readonly failed: Failed | null;
+  /** In some run it was so all along, which is no find. */
+  readonly isConstant: boolean;
 }
 
 /** Of all these runs together; of none there is no doubt. */
@@ -198,18 +221,25 @@ export function doubtsOfAll(all: readonly Doubts[]): Doubts {
   return {
     blind: all[0]?.blind.filter((part) => all.every(({ blind }) => blind.includes(part))) ?? [],
     failed: failed[0] === undefined ? null : { ...failed[0], runs },
+    isConstant: all.some(({ isConstant }) => isConstant),
   };
 }
 
 /** Sentences for the end of a search that has found nothing: those doubts, and where it has looked. */
-export function caveatsOf({ scenario }: Search, { blind, failed }: Doubts, lang: Lang): string[] {
+export function caveatsOf(
+  { scenario, goal }: Search,
+  { blind, failed, isConstant }: Doubts,
+  lang: Lang,
+): string[] {
   const words = texts[lang];
   const { kube, lab } = scenario.cluster;
   const where = lab !== null ? words.lab : kube === null ? words.etcd : words.kubernetes;
   return [
     ...blind.map((part) => (part.startsWith('event ') ? words.noEvent(part) : words.noPath(part))),
     ...(failed === null ? [] : [words.failed(failed)]),
+    ...(isConstant ? [words.constant] : []),
     words.looked(where, writtenDuration(scenario.until)),
+    ...(goal.lasts > 0 ? [words.followed] : []),
   ];
 }
 
@@ -239,6 +269,9 @@ const en = {
   noEvent: (part: string) => `No run had anything like “${part}”, with whatever values.`,
   failed: ({ runs, message }: Failed) =>
     `The model itself ended ${runs} of the runs early, so these show nothing: ${message}.`,
+  constant: 'In some runs it was so from the start to the end; a find is what becomes so.',
+  followed: 'What had begun was followed for as long as it held.',
+  tooShort: 'but not for long enough',
   lab: 'a laboratory',
   etcd: 'etcd alone',
   kubernetes: 'Kubernetes',
@@ -272,6 +305,9 @@ const ko: typeof en = {
   noEvent: (part) => `값이 무엇이든 이런 이벤트는 어느 실행에도 없었어요: “${part}”.`,
   failed: ({ runs, message }) =>
     `실행 ${runs}개는 모델이 도중에 끝내서 아무것도 보여 주지 못해요: ${message}.`,
+  constant: '처음부터 끝까지 그런 실행도 있었어요. 도중에 그렇게 되는 것만 찾아요.',
+  followed: '일단 시작된 것은 이어지는 동안 끝까지 지켜봤어요.',
+  tooShort: '하지만 충분히 오래가지 않아요',
   lab: '실험실',
   etcd: 'etcd만',
   kubernetes: '쿠버네티스',

@@ -25,7 +25,7 @@ export interface Reading<M = unknown> {
   readonly near: number;
   /** Of what it holds, as a link selects it: `pod/default/web-1`; absent = of the event. */
   readonly about?: string;
-  /** What is so, in a sentence; only where it holds. */
+  /** What is so, in a sentence; where it does not hold, what makes it near. */
   readonly says?: Bilingual;
   /** What the probe is given with the next event. */
   readonly memory?: M;
@@ -86,7 +86,7 @@ function exposure(
 }
 
 /** How near Raft is to breaking a promise, whichever of its rules is missing: the steps that its proof rules out. */
-function peril(world: ClusterWorld, promised: Promised | undefined): number {
+function peril(world: ClusterWorld, promised: Promised | undefined): Reading<never> {
   const members = membersIn(world).filter(({ raft }) => raft.config.voters.includes(raft.id));
   let near = promised === undefined ? 0 : exposure(world, members, promised);
   for (const { raft: one, status } of members)
@@ -109,8 +109,23 @@ function peril(world: ClusterWorld, promised: Promised | undefined): number {
       else if (one.role === 'candidate' && other.role !== 'follower' && one.term === other.term)
         near = Math.max(near, 0.1);
     }
-  return near;
+  return { near, says: PERILS[near >= 0.7 ? 'electable' : near >= 0.4 ? 'differing' : 'restless'] };
 }
+
+const PERILS = {
+  electable: {
+    en: 'a member that lacks a committed entry could be elected',
+    ko: '커밋된 항목이 없는 멤버가 뽑힐 수 있어요',
+  },
+  differing: {
+    en: 'two logs differ at one place, where nothing is committed twice',
+    ko: '두 로그가 한 자리에서 다르지만, 두 번 커밋되지는 않았어요',
+  },
+  restless: {
+    en: 'members compete, or a new leader lacks what is not committed',
+    ko: '멤버끼리 경쟁하거나, 새 리더에게 커밋 전의 항목이 없어요',
+  },
+};
 
 /** Who has given whom a vote; a candidate gives its own to itself. */
 interface Ballot {
@@ -165,7 +180,7 @@ export const brokenPromise: Probe<readonly Ballot[]> = (before, event, world) =>
   const memory = [...(before.memory ?? []), ...ballotsIn(event)];
   if (broken !== undefined) return { near: 1, says: brokenWords(broken, witness, memory, event) };
   const { last, length } = witness.committed;
-  return { near: peril(world, last ? { index: length, term: last.term } : undefined), memory };
+  return { ...peril(world, last ? { index: length, term: last.term } : undefined), memory };
 };
 
 export const twoLeaders: Probe = (before, event, world) => {
@@ -175,10 +190,17 @@ export const twoLeaders: Probe = (before, event, world) => {
   );
   const [one, other] = running.filter(({ role }) => role === 'leader');
   const standing = running.filter(({ role }) => role !== 'follower').length;
-  if (one === undefined || other === undefined) return { near: one && standing > 1 ? 0.5 : 0 };
+  if (one === undefined || other === undefined) {
+    const says = {
+      en: 'one leads while another campaigns',
+      ko: '하나가 리더인데 다른 하나가 출마해요',
+    };
+    return { near: one && standing > 1 ? 0.5 : 0, says };
+  }
+  const old = one.term === other.term ? null : (one.term < other.term ? one : other).id;
   const says = {
-    en: `${one.id} leads term ${one.term}, and ${other.id} term ${other.term}`,
-    ko: `${one.id}: 임기 ${one.term}의 리더, ${other.id}: 임기 ${other.term}의 리더`,
+    en: `${one.id} leads term ${one.term}, and ${other.id} term ${other.term}${old ? `. Raft allows that: ${old} gets no new write through` : ''}`,
+    ko: `${one.id}: 임기 ${one.term}의 리더, ${other.id}: 임기 ${other.term}의 리더${old ? `. Raft가 허용하는 일이에요. ${old}의 새 쓰기는 통과하지 못해요` : ''}`,
   };
   return { near: 1, says };
 };
@@ -237,7 +259,11 @@ export const lostWrite: Probe<readonly Heard[]> = (before, event, world) => {
   const isAtStake = memory.some(
     ({ index, term }) => newest && index > newest.snapshot.index && termAt(newest, index) !== term,
   );
-  return { near: isAtStake ? 0.95 : peril(world, memory.at(-1)), memory };
+  const says = {
+    en: 'the newest leader lacks a write that had its “ok”',
+    ko: '가장 새 리더에게 “ok”를 받은 쓰기가 없어요',
+  };
+  return { ...(isAtStake ? { near: 0.95, says } : peril(world, memory.at(-1))), memory };
 };
 
 export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) => {
@@ -256,7 +282,11 @@ export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) =>
     return { near: 1, says, memory };
   }
   const isBehind = membersIn(world).some(({ raft }) => lastIndex(raft.log) < heard.index);
-  return { near: isBehind ? 0.5 : 0, memory };
+  const says = {
+    en: 'a member lags behind, but no read shows it',
+    ko: '뒤처진 멤버가 있지만 읽기에는 드러나지 않아요',
+  };
+  return { near: isBehind ? 0.5 : 0, says, memory };
 };
 
 /** Holds from a write's departure until the next "ok", and is about that departure. */
@@ -281,10 +311,15 @@ interface Objects {
   readonly running: () => readonly Pod[];
 }
 
-/** A probe of Kubernetes' objects as they stand in etcd; it is asked when something has been applied there. */
-function ofObjects<M>(read: (objects: Objects, before: M | undefined) => Reading<M>): Probe<M> {
-  return (before, { at, notes }, world, watched) => {
-    if (!notes.some(({ reason }) => reason === 'commit')) return before;
+/** A probe of Kubernetes' objects as they stand in etcd; it is asked when something has been applied there, and with
+ * `ofMachines` also when a kubelet has done something: containers end without etcd, too. */
+function ofObjects<M>(
+  read: (objects: Objects, before: M | undefined) => Reading<M>,
+  { ofMachines = false } = {},
+): Probe<M> {
+  return (before, { at, to, notes }, world, watched) => {
+    const isDue = ofMachines && to.startsWith('kubelet/');
+    if (!isDue && !notes.some(({ reason }) => reason === 'commit')) return before;
     const { objects } = outcomeOf(world, watched, at);
     const all = <O>(resource: string) => Object.values(objects?.[resource] ?? {}) as O[];
     const running = () =>
@@ -331,31 +366,43 @@ export const pendingWithRoom = ofObjects(({ all }) => {
   const waiting = pods.filter(
     ({ spec, metadata }) => !spec.nodeName && !metadata.deletionTimestamp,
   );
-  const roomFor = (pod: Pod) =>
-    all<Node>('nodes').find((node) => hasRoom(node, pod))?.metadata.name;
+  const roomFor = (pod: Pod) => all<Node>('nodes').find((node) => hasRoom(node, pod));
   const found = waiting.find(roomFor);
-  if (found === undefined) return { near: waiting.length > 0 ? 0.5 : 0 };
+  const node = found && roomFor(found);
+  if (found === undefined || node === undefined) {
+    const says = {
+      en: 'a pod waits, but no node has room',
+      ko: '기다리는 파드는 있지만 자리 있는 노드가 없어요',
+    };
+    return { near: waiting.length > 0 ? 0.5 : 0, says };
+  }
+  const on = node.metadata.name;
+  // A cordon and a node that is not ready are taints, too.
+  const taint = node.spec.taints?.find(({ effect }) => effect !== 'PreferNoSchedule')?.key;
   return holdsOf(found, (name) => ({
-    en: `${name} is still Pending, though its requests would fit on ${roomFor(found)}`,
-    ko: `${name} 파드는 ${roomFor(found)} 노드에 들어갈 수 있는데도 아직 Pending이에요`,
+    en: `${name} is still Pending, though its requests would fit on ${on}${taint ? `, which has the taint ${taint}` : ''}`,
+    ko: `${name} 파드는 ${on} 노드에 들어갈 수 있는데도 아직 Pending이에요${taint ? ` (그 노드의 테인트: ${taint})` : ''}`,
   }));
 });
 
-export const tooManyPods = ofObjects(({ all, running }) => {
-  const pods = running();
-  const runningOf = ({ spec, metadata: { namespace } }: Deployment) =>
-    pods.filter(
-      ({ metadata }) =>
-        metadata.namespace === namespace && selects(spec.selector, metadata.labels ?? {}),
-    ).length;
-  const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
-  const found = owners.find((one) => runningOf(one) > one.spec.replicas);
-  const [runs, asked] = [found && runningOf(found), found?.spec.replicas];
-  return holdsOf(found, (name) => ({
-    en: `${runs} pods of ${name} really run, and it asks for ${asked}`,
-    ko: `${name}의 파드가 실제로 ${runs}개 도는데, 요청한 것은 ${asked}개예요`,
-  }));
-});
+export const tooManyPods = ofObjects(
+  ({ all, running }) => {
+    const pods = running();
+    const runningOf = ({ spec, metadata: { namespace } }: Deployment) =>
+      pods.filter(
+        ({ metadata }) =>
+          metadata.namespace === namespace && selects(spec.selector, metadata.labels ?? {}),
+      ).length;
+    const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
+    const found = owners.find((one) => runningOf(one) > one.spec.replicas);
+    const [runs, asked] = [found && runningOf(found), found?.spec.replicas];
+    return holdsOf(found, (name) => ({
+      en: `${runs} pods of ${name} really run, and it asks for ${asked}`,
+      ko: `${name}의 파드가 실제로 ${runs}개 도는데, 요청한 것은 ${asked}개예요`,
+    }));
+  },
+  { ofMachines: true },
+);
 
 /** Remembers the template with which each Deployment was complete last: scaling alone is no rollout. */
 export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, before = {}) => {
@@ -372,22 +419,41 @@ export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, 
     if (isComplete) memory[keyOf(one)] = template;
     return (memory[keyOf(one)] ?? template) !== template;
   });
-  const { status, spec } = rolling[0] ?? {};
-  const ready = status?.readyReplicas ?? 0;
-  const waiting = (status?.replicas ?? 0) - ready;
+  const [found] = rolling;
+  if (found === undefined) return { near: 0, memory };
+  const { selector, template, replicas } = found.spec;
+  const imagesOf = ({ containers }: Pick<Pod['spec'], 'containers'>) =>
+    containers.map(({ image }) => image).join();
+  const own = all<Pod>('pods').filter(
+    ({ metadata }) =>
+      metadata.namespace === found.metadata.namespace && selects(selector, metadata.labels ?? {}),
+  );
+  const done = own.filter(
+    (pod) => isReady(pod) && imagesOf(pod.spec) === imagesOf(template.spec),
+  ).length;
+  const waiting = own.filter(({ spec }) => !spec.nodeName).length;
   const says = (name: string) => ({
-    en: `the update of ${name} has not ended: it wants ${spec?.replicas} pods; ${ready} ready, ${waiting} waiting`,
-    ko: `${name} 업데이트가 끝나지 않았어요: 원하는 파드 ${spec?.replicas}개, 준비됨 ${ready}개, 대기 중 ${waiting}개`,
+    en: `${name} has its new image in ${done} of ${replicas} pods${waiting > 0 ? `; no node takes the ${waiting === 1 ? 'pod that waits' : `${waiting} pods that wait`}` : ''}`,
+    ko: `${name} 파드 ${replicas}개 중 새 이미지로 도는 것은 아직 ${done}개예요${waiting > 0 ? `. 기다리는 ${waiting}개는 받아 줄 노드가 없어요` : ''}`,
   });
-  return { ...holdsOf(rolling[0], says), memory };
+  return { ...holdsOf(found, says), memory };
 });
 
-export const terminating = ofObjects(({ all }) =>
-  holdsOf(
-    all('namespaces').find(({ metadata }) => metadata.deletionTimestamp !== undefined),
-    (name) => ({
-      en: `${name} is still Terminating`,
-      ko: `${name} 네임스페이스가 아직 Terminating이에요`,
-    }),
-  ),
-);
+function isReady({ status }: Pod | Node): boolean {
+  return (
+    status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true
+  );
+}
+
+export const terminating = ofObjects(({ all }) => {
+  const found = all('namespaces').find(({ metadata }) => metadata.deletionTimestamp !== undefined);
+  const silent = all<Node>('nodes').flatMap((node) => (isReady(node) ? [] : node.metadata.name));
+  const on = all<Pod>('pods').find(
+    ({ metadata, spec }) =>
+      metadata.namespace === found?.metadata.name && silent.includes(spec.nodeName ?? ''),
+  )?.spec.nodeName;
+  return holdsOf(found, (name) => ({
+    en: `${name} is still Terminating${on ? `: ${on} is silent, so nobody confirms that a pod there has ended` : ''}`,
+    ko: `${name} 네임스페이스가 아직 Terminating이에요${on ? `. ${on} 노드가 응답하지 않아서 파드가 끝났다고 확인해 줄 쪽이 없어요` : ''}`,
+  }));
+});

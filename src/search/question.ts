@@ -6,17 +6,8 @@ import { lookUp } from '../scenario/outcome';
 import { pathText, readDocument } from '../scenario/read';
 import { KINDS, MOST } from '../scenario/schema';
 import type { Scenario, Sought } from '../scenario/types';
-import {
-  type Goal,
-  groundOf,
-  type Kind,
-  meant,
-  NOT_IN_ETCD,
-  parseGoal,
-  refused,
-  type Settings,
-  type Written,
-} from './goals';
+import { groundOf, type Kind, NOT_IN_ETCD, type Ready, type Settings, type Written } from './goals';
+import { type Goal, meant, parseGoal, refused } from './grammar';
 import { mischiefIn } from './mischief';
 import type { Plan } from './trials';
 
@@ -31,6 +22,8 @@ export interface Ask extends Sought {
 export interface Search extends Required<Omit<Ask, 'goal'>> {
   readonly sentence: string;
   readonly goal: Goal;
+  /** The ready question whose document it is asked in. */
+  readonly staged: Ready | null;
   readonly scenario: Scenario;
   /** Settings that are worth trying here; more than vary by themselves. */
   readonly offered: Settings;
@@ -54,8 +47,20 @@ const TELLING = [
 export function searchOf(ask: Ask): Search {
   const goal = parseGoal(ask.goal);
   const [ready] = goal.ready;
-  const given =
-    ask.document ?? goal.ready.find((one) => one.document)?.document ?? goal.ground.document;
+  const [staged, other] =
+    ask.document === undefined ? goal.ready.filter((one) => one.document) : [];
+  if (staged !== undefined && other !== undefined)
+    throw refused(
+      [
+        `${staged.name} and ${other.name} each bring a scenario of their own`,
+        `${staged.name}, ${other.name} 질문은 저마다 시나리오가 달라요`,
+      ],
+      [
+        'ask them one by one, or in a scenario that has what both need',
+        '하나씩 묻거나, 둘 다에 필요한 것이 있는 시나리오에서 물어보세요',
+      ],
+    );
+  const given = ask.document ?? staged?.document ?? goal.ground.document;
   const kept = Object.entries(given).filter(([key]) => !TELLING.includes(key));
   let document: Written = {
     apiVersion: 'orrery/v1',
@@ -115,6 +120,11 @@ export function searchOf(ask: Ask): Search {
     .filter(([path]) => !Array.isArray(lookUp(document, path)))
     .map(([path, values]) => [path, values.filter((value) => isValid(path, value))] as const)
     .filter(([, values]) => values.length > 0);
+  if ('seed' in (ask.settings ?? {}))
+    throw refused(
+      ['the seed is no setting', '시드는 설정이 아니에요'],
+      ['it varies by itself, unless it is kept', '고정하지 않으면 저절로 바뀌어요'],
+    );
   for (const [path, values] of Object.entries(ask.settings ?? {}))
     for (const value of values) scenarioOf(withSettings(document, { [path]: value }));
   const size = ground.expedition;
@@ -134,6 +144,7 @@ export function searchOf(ask: Ask): Search {
   return {
     sentence: ask.goal,
     goal,
+    staged: staged ?? null,
     document,
     scenario,
     until: writtenDuration(scenario.until),

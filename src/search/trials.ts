@@ -7,7 +7,8 @@ import type { Micros, SimEvent } from '../kernel/types';
 import { alsoDoing, compile } from '../scenario/compile';
 import { action } from '../scenario/schema';
 import type { Bilingual, Scenario } from '../scenario/types';
-import type { Goal, Read, Written } from './goals';
+import type { Written } from './goals';
+import type { Goal, Read } from './grammar';
 import { entryOf, type Mischief, turnOf } from './mischief';
 import type { Reading } from './probes';
 
@@ -64,7 +65,7 @@ export interface Peak {
   readonly until: Micros;
   /** As a link selects it. */
   readonly about: string;
-  /** What the parts that hold say of it. */
+  /** What the parts say of it, as far as they hold or are near. */
   readonly says: readonly Bilingual[];
 }
 
@@ -83,6 +84,8 @@ export interface Trial {
   readonly turns: readonly Turn[];
   /** Positions of the goal's parts that have had something to read. */
   readonly read: readonly number[];
+  /** What is sought was so from its start to its end. */
+  readonly isConstant: boolean;
   /** Why the model has ended it before its time; null = it has not. */
   readonly failure: string | null;
 }
@@ -132,7 +135,7 @@ export function play(
   const { peak, readings, world } = state;
   const done = state.done.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
   const read = readings.flatMap(({ memory }, i) => ((memory as Read | undefined)?.hasLed ? i : []));
-  return { plan, peak, done, turns, read, failure };
+  return { plan, peak, done, turns, read, failure, isConstant: !state.isArmed };
 }
 
 /** An assertion or a bound ends the run there, as on the page. */
@@ -218,5 +221,12 @@ function judged(state: State, world: ClusterWorld, event: SimEvent, goal: Goal, 
 function peakOf(near: number, { world: { at, step }, readings, held }: State, goal: Goal): Peak {
   const event = goal.lasts > 0 && held !== null ? held.began : step - 1;
   const about = readings.find((one) => one.about !== undefined)?.about ?? `event/${event}`;
-  return { near, at, step, until: at, about, says: readings.flatMap(({ says }) => says ?? []) };
+  return {
+    near,
+    at,
+    step,
+    until: at,
+    about,
+    says: readings.flatMap(({ near, says }) => (near > 0 && says) || []),
+  };
 }

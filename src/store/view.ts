@@ -32,6 +32,8 @@ export interface View {
   readonly offlineOpen: boolean;
   /** The dialog that searches for a run is open; `lesson` = with the question of the lesson's closing. */
   readonly findOpen: boolean | 'lesson';
+  /** Id of the scenario from which a search was begun last. */
+  readonly searchedIn: string;
   /** One is stored in this browser, and the viewer has not put it off. */
   readonly hasNewVersion: boolean;
   /** The dialog that opens files is open, with what arrived; null = it is closed. */
@@ -157,6 +159,7 @@ export const defaultView: View = {
   presenting: null,
   qrOpen: false,
   ledFrom: {},
+  searchedIn: '',
 };
 
 /** How a cut is being made: by a line, by a lasso, or member by member. */

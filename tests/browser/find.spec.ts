@@ -67,14 +67,25 @@ if (FULL) {
     await open(page, '#/s/break-raft?n=8');
     await page.keyboard.press('p');
     await expect(button(page, 'Let Orrery search')).toBeVisible();
+    for (const key of ['PageDown', 'PageUp']) {
+      await page.keyboard.press(key);
+      await expect(page.getByRole('dialog')).toHaveCount(key === 'PageDown' ? 1 : 0);
+    }
     await page.keyboard.press('PageDown');
     await expect(page.getByRole('dialog')).toContainText('Without the rule: A member votes once');
     await page.keyboard.press('PageDown');
     await expect(said(page)).toContainText('Found after', { timeout: 45_000 });
     await expect(page.getByRole('link', { name: 'Open at that instant' })).toBeVisible();
+    for (const opacity of ['0', '1']) {
+      await page.keyboard.press('.');
+      await expect(page.getByRole('dialog')).toHaveCSS('opacity', opacity);
+    }
     await page.keyboard.press('PageDown');
     const caption = page.locator('.caption-text');
     await expect(caption).toContainText('has voted for both');
+    await page.keyboard.press('q');
+    await expect(page.getByRole('img', { name: /#\/s\/break-raft\?n=8/ })).toBeVisible();
+    await page.keyboard.press('q');
     await page.keyboard.press('PageUp');
     await expect(caption).toContainText('isolate');
     await page.keyboard.press('PageUp');

@@ -38,8 +38,9 @@ test.each(SEEDS)('with the rule, the faults of break-raft break no promise, seed
   expect(read('raft.violations')).toBe(0);
 });
 
-test.each([0, 1])('button %i of break-rollout brings the update to its end', (deed) => {
-  const read = afterDeed('break-rollout', 42, deed, 'said');
+test('the button of break-rollout brings the update to its end, with the node still closed', () => {
+  const read = afterDeed('break-rollout', 42, 0, 'said');
+  expect(read('objects.nodes.node-d.spec.unschedulable')).toBe(true);
   expect(read('pods.images.shop:2.ready')).toBe(3);
   expect(read('pods.active')).toBe(3);
 });

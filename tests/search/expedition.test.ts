@@ -9,7 +9,8 @@ import { readDocument } from '../../src/scenario/read';
 import { action, KINDS, RULES } from '../../src/scenario/schema';
 import { explore, type Report } from '../../src/search/expedition';
 import type { Shown } from '../../src/search/finds';
-import { parseGoal, READY, type Written } from '../../src/search/goals';
+import { READY, type Written } from '../../src/search/goals';
+import { parseGoal } from '../../src/search/grammar';
 import { entryOf, MISCHIEF, mischiefIn } from '../../src/search/mischief';
 import { type Ask, scenarioOf, searchOf } from '../../src/search/question';
 import { historyFor } from '../support/parts';
@@ -104,7 +105,7 @@ describe('a broken promise', () => {
   it('says who has voted twice', async () => {
     const { best } = await first({ goal: 'broken-promise', off: ['oneVotePerTerm'] });
     const [, one, other, voter] =
-      /^(e\d) and (e\d) both lead .*: (e\d) has voted for both/.exec(best.says?.en ?? '') ?? [];
+      /^(e\d) and (e\d) both lead .*: (e\d) has voted for both/.exec(best.says.en) ?? [];
     const given = [...played(best.document).history.all()]
       .slice(0, best.step)
       .filter(({ to }) => to === `etcd/${voter}`)
@@ -112,7 +113,7 @@ describe('a broken promise', () => {
       .filter(({ reason, data }) => reason === 'vote' && data.granted === true && data.pre !== true)
       .map(({ data }) => data.to);
     expect([voter, ...given]).toEqual(expect.arrayContaining([one, other]));
-    expect(best.says?.ko).toContain(`${voter}의 표`);
+    expect(best.says.ko).toContain(`${voter}의 표`);
   });
 
   it('is not found with all rules on; the nearest run is handed back', async () => {
@@ -240,7 +241,8 @@ describe('a search', () => {
   it('gives each part of a sentence what it needs', () => {
     const alone = searchOf({ goal: 'stale-read' }).settings;
     expect(searchOf({ goal: 'two-leaders and stale-read' }).settings).toEqual(alone);
-    const { document, kinds } = searchOf({ goal: 'no-write and stuck-rollout' });
+    const { document, kinds, goal } = searchOf({ goal: 'no-write and stuck-rollout' });
+    expect(goal.lasts).toBe(parseGoal('stuck-rollout').lasts);
     expect([document.timeline, kinds]).toMatchObject([
       [{ do: 'setImage' }],
       ['kubectl', 'control-plane'],
@@ -273,6 +275,27 @@ describe('a search', () => {
     expect((await first({ goal, budget: 1 })).blind).toEqual(['event role too=leader']);
   });
 
+  it('says what was so all along, and how near the nearest has come', async () => {
+    expect((await first({ goal: 'etcd.term < 3', budget: 1 })).isConstant).toBe(true);
+    const { best, isConstant } = await first({ goal: 'etcd.term > 3', budget: 1 });
+    expect([isConstant, best.says.en]).toEqual([false, 'here it comes nearest: etcd.term is 1']);
+  });
+
+  it.runIf(IS_FULL)('sees pods end while etcd is down', async () => {
+    const { document } = searchOf({ goal: 'too-many-pods' });
+    const timeline = [
+      ...(document.timeline as Written[]),
+      { at: '30100ms', do: 'crash', target: 'e1' },
+    ];
+    const { best } = await first({
+      goal: 'too-many-pods',
+      document: { ...document, timeline },
+      budget: 1,
+    });
+    const { history, at } = played(best.document);
+    expect([best.near < 1, at(history.length, 'reallyRunning.total')]).toEqual([true, 1]);
+  });
+
   it('says which path has led nowhere', async () => {
     const { blind } = await first({
       goal: 'etcd.members.e9.term > 3 and etcd.term > 0',
@@ -296,6 +319,8 @@ describe('a search', () => {
       { goal: 'two-leaders', kinds: ['kubectl'] },
       /no deed of the kind kubectl; choose among crashes/,
     ],
+    [{ goal: 'too-many-pods and stuck-rollout' }, /each bring a scenario/],
+    [{ goal: 'no-write', settings: { seed: [7, 8] } }, /seed is no setting/],
     [{ goal: 'no-write', budget: 0 }, /budget cannot be 0/],
     [{ goal: 'no-write', settings: { 'cluster.etcd.members': [99] } }, /cluster\.etcd\.members/],
   ])('refuses %j', async (wrong, said) => {
@@ -358,6 +383,10 @@ const SEEN: Readonly<Record<string, (at: (path: string) => unknown, shown: Shown
   'stuck-rollout': (at) => Number(at('pods.images.web:1.active')) + Number(at('pods.pending')) > 0,
   'stuck-namespace': (at) => at('objects.namespaces.shop.status.phase') === 'Terminating',
 };
+
+it('every ready question says how its find is seen from outside', () => {
+  expect(Object.keys(SEEN)).toEqual(READY.map(({ name }) => name));
+});
 
 describe.runIf(IS_FULL)('a ready question', LONG, () => {
   it.each(READY.map(({ name }) => name))(

@@ -4,7 +4,7 @@ import type { QuestionAnswer } from '../../player/types';
 import { createPlayer } from '../../player/workerPlayer';
 import { type Finding, finding } from '../../scenario/findings';
 import type { Bilingual, Question, Scenario } from '../../scenario/types';
-import { AskError, parseGoal } from '../../search/goals';
+import { AskError, parseGoal } from '../../search/grammar';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import type { Lang } from '../../store/view';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';

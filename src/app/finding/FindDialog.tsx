@@ -5,8 +5,9 @@ import { newWorker } from '../../player/workerPlayer';
 import { MOST } from '../../scenario/schema';
 import { parseScenario } from '../../scenario/yaml';
 import { caveatsOf } from '../../search/finds';
-import type { Refusal, Written } from '../../search/goals';
-import { readyOf } from '../../search/goals';
+import type { Written } from '../../search/goals';
+import type { Refusal } from '../../search/grammar';
+import { readyOf } from '../../search/grammar';
 import type { Ask } from '../../search/question';
 import { changeView } from '../../store/store';
 import { printNumber } from '../../ui/narration';
@@ -25,10 +26,10 @@ import { isAskedHere, understand, type Wish, wishOf } from './wish';
 interface Kept {
   readonly wish: Wish;
   /** Of this very wish; null = nobody has searched for it. */
-  readonly search: Sought | null;
+  readonly search: Searched | null;
 }
 
-interface Sought {
+interface Searched {
   readonly party: SearchParty;
   readonly standing: Standing;
   /** The scenario that it was asked in; null = a plain cluster. */
@@ -52,6 +53,7 @@ export default function FindDialog() {
   const orrery = useOrrery();
   const { store, session } = orrery;
   const words = texts[useOrreryState(({ view }) => view.lang)];
+  const isBlack = useOrreryState(({ view }) => view.isBlack);
   const [kept] = useState(() => keptOf(orrery));
   useEffect(() => {
     // The address bar then says where one was, and the cores are free.
@@ -60,7 +62,7 @@ export default function FindDialog() {
   }, [session, kept]);
   return (
     <Modal
-      className="find"
+      className={isBlack ? 'find in-the-dark' : 'find'}
       label={words.title}
       onClose={() => changeView(store, { findOpen: false })}
       onKeyDown={(event) => obeyClicker(event, store)}
@@ -85,16 +87,17 @@ export default function FindDialog() {
 /** In a hall the one key that leads on searches, and then opens what is found; otherwise it would pick another question. */
 function obeyClicker(event: KeyboardEvent<HTMLDialogElement>, store: Orrery['store']): void {
   const { key, target, currentTarget: dialog } = event;
+  const { presenting, isBlack } = store.getState().view;
   const isTyped = key === '.' && target instanceof HTMLInputElement;
-  if (!store.getState().view.presenting || isTyped || !['PageDown', 'PageUp', '.'].includes(key))
-    return;
+  if (!isBlack && (!presenting || isTyped || !['PageDown', 'PageUp', '.'].includes(key))) return;
   event.preventDefault();
-  if (key === 'PageDown') dialog.querySelector<HTMLElement>('.btn.primary')?.click();
-  else dialog.close();
-  if (key === '.') changeView(store, { isBlack: true });
+  if (isBlack || key === '.') changeView(store, { isBlack: !isBlack });
+  else if (key === 'PageUp') dialog.close();
+  else dialog.querySelector<HTMLElement>('.btn.primary, [data-standing="cancelled"] .btn')?.click();
 }
 
 function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
+  const { store } = useOrrery();
   const words = texts[useOrreryState(({ view }) => view.lang)];
   const wish = useStore(kept, (state) => state.wish);
   const hasSearch = useStore(kept, ({ search }) => search !== null);
@@ -132,6 +135,7 @@ function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
     event.preventDefault();
     setTried(true);
     if ('goal' in ask && !isWaiting) begin(kept, ask);
+    changeView(store, { searchedIn: store.getState().run?.input.scenario.id ?? '' });
   }
 
   return (

@@ -28,8 +28,11 @@ export function FoundRun({ shown, children }: Props) {
     // A new tab is the browser's business.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    const hash = await formatLink(link);
     const { view, run } = store.getState();
+    const { figure, lesson } = shown.document;
+    // Who comes from a lesson stays in its picture, where the find has one; Explore is one key away.
+    const isTold = view.findOpen === 'lesson' && figure !== undefined && Array.isArray(lesson);
+    const hash = await formatLink(isTold ? { ...link, view: { step: lesson.length } } : link);
     // From one find to the next, the way back stays the one to where the first was asked for.
     const from = run?.input.scenario.id === 'found' ? {} : { found: window.location.hash || '#/' };
     changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...from } });

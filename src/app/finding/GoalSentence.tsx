@@ -2,7 +2,8 @@ import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 're
 import { happenings } from '../../components/list';
 import type { Reply, Request } from '../../player/wire';
 import { newWorker } from '../../player/workerPlayer';
-import { COMPARISONS, type Piece, pieceOf, READY, readyOf, type Written } from '../../search/goals';
+import { READY, type Written } from '../../search/goals';
+import { COMPARISONS, type Piece, pieceOf, readyOf, usualLasts } from '../../search/grammar';
 import type { Search } from '../../search/question';
 import { useOrreryState } from '../../ui/orrery';
 import { texts } from './findTexts';
@@ -30,7 +31,7 @@ export function GoalSentence({ sentence, usual, document, onChange }: Props) {
   const paths = usePaths(pieces.some(({ kind }) => kind === 'path') ? ground : null);
   const { moments = {}, timeline = [] } = usual?.scenario ?? {};
   const named = [...Object.keys(moments), ...timeline.map(({ name }) => name).filter(Boolean)];
-  const ownLasts = pieces.map((piece) => readyOf(piece)?.lasts).find(Boolean);
+  const ownLasts = usualLasts(pieces);
   const lasting = lasts ?? ownLasts;
   const line = useRef<HTMLParagraphElement>(null);
   /** The button that was pressed may be gone: the keyboard goes on at the sentence's last such control. */

@@ -2,7 +2,7 @@ import type { Scouted } from '../../player/scouting';
 import type { Reply, Request } from '../../player/wire';
 import type { Report } from '../../search/expedition';
 import { byWorth, type Doubts, doubtsOfAll, wayOf } from '../../search/finds';
-import type { Refusal } from '../../search/goals';
+import type { Refusal } from '../../search/grammar';
 import { type Ask, type Search, searchOf } from '../../search/question';
 
 /** Deals the expeditions of a search to workers, and tells what one machine would that made them one after another. */

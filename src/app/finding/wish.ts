@@ -1,18 +1,15 @@
 import { parse, stringify } from 'yaml';
 import type { Closing } from '../../scenario/types';
+import { type Kind, READY, type Settings, type Written } from '../../search/goals';
 import {
   AskError,
-  type Kind,
   type Piece,
   piecesOf,
-  READY,
   type Refusal,
   readyOf,
   refused,
-  type Settings,
   textOf,
-  type Written,
-} from '../../search/goals';
+} from '../../search/grammar';
 import { type Ask, type Search, searchOf } from '../../search/question';
 
 /** A question as it is typed, with whatever is still wrong in it, and the way from there to the search's `Ask`. */

@@ -41,17 +41,12 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
   useKeyboard(lessonCommandFor, run, letterKeys);
 }
 
-/** Lessons whose search a clicker has opened. */
-const offered = new Set<string>();
-
-/** A clicker has no other key to get to the search at a lesson's end with; it does so once, and leads on after that. */
+/** A clicker has no other key to get to the search at a lesson's end with; once that has been made, it leads on. */
 function offersSearch(store: Store): boolean {
   const { place, run, view } = store.getState();
   if (!view.presenting || place.page !== 'lesson' || run === null) return false;
   const { id, lesson, closing } = run.input.scenario;
-  if (closing?.find === undefined || place.step < lesson.length || offered.has(id)) return false;
-  offered.add(id);
-  return true;
+  return closing?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
 }
 
 const OPTIONS = '[data-option]:enabled';

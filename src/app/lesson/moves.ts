@@ -5,7 +5,7 @@ import { selectionOfName } from '../../store/selection';
 import { type Store, select } from '../../store/store';
 import type { Orrery } from '../../ui/orrery';
 import { explore } from '../playback/depth';
-import { toLessonBefore } from '../playback/lessonSteps';
+import { isFound, toLessonBefore } from '../playback/lessonSteps';
 import { fetchAnswer } from './questions';
 import type { Screen, Screening } from './screening';
 import { questionOf } from './segments';
@@ -45,7 +45,8 @@ export function createMoves(
     const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
     if (step > last) {
       // Only a closing says that the next press leaves the lesson.
-      if (scenario.closing === null) screening.finish();
+      if (isFound(store.getState())) toLessonBefore(store);
+      else if (scenario.closing === null) screening.finish();
       else onEnd();
       return;
     }

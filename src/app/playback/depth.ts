@@ -1,6 +1,6 @@
 import { PANELS } from '../../components/panels';
 import { hasScenes, lessonStepAt } from '../../store/steps';
-import type { State, Store } from '../../store/store';
+import type { Store } from '../../store/store';
 import type { Session } from './session';
 
 /** Lesson and Explore are one run at one instant, looked at from two distances. */
@@ -36,11 +36,6 @@ export function explore(store: Store, session: Session, { step, at, events, isTa
       ...(own && { panels: [own.name] }),
     },
   });
-}
-
-/** The run on the stage was searched for here, so there is a place to go back to. */
-export function isFound({ run, view }: State): boolean {
-  return run?.input.scenario.id === 'found' && 'found' in view.ledFrom;
 }
 
 /** Back to the step that is named, that one came from, or to the one that tells of this instant. */

@@ -105,6 +105,7 @@ export function createLessonSteps({
         const pending = run.lesson.steps.findIndex(({ isPending }) => isPending === true);
         if (pending >= 0) step({ lessonStep: pending });
         else if (isAsked) play(instant.end.at);
+        else if (view.presenting && isFound(store.getState())) toLessonBefore(store);
         return;
       }
       if (until === null && !view.reducedMotion) {
@@ -137,4 +138,9 @@ export function toLessonBefore(store: Store): void {
   const { view, run } = store.getState();
   const from = view.ledFrom[run?.input.scenario.id ?? ''];
   if (typeof from === 'string') window.location.hash = from;
+}
+
+/** The run on the stage was searched for here, so there is a place to go back to. */
+export function isFound({ run, view }: State): boolean {
+  return run?.input.scenario.id === 'found' && 'found' in view.ledFrom;
 }

@@ -5,8 +5,8 @@ import { changeView, type Store, select } from '../../store/store';
 import { togglePresenting, type View } from '../../store/view';
 import { walkToCause, walkToEffect } from '../inspector/walking';
 import type { Command } from '../shell/keymap';
-import { backToLesson, isFound } from './depth';
-import { toLessonBefore } from './lessonSteps';
+import { backToLesson } from './depth';
+import { isFound, toLessonBefore } from './lessonSteps';
 import type { Session } from './session';
 
 /** What each command does. The keyboard speaks in commands; buttons call the same functions. */

@@ -3,8 +3,9 @@ import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { isFound } from '../playback/lessonSteps';
 import { QrScreen } from './QrCode';
-import { sharedLink, useMomentLink, useUrl } from './sharedLink';
+import { QR_MAX, sharedLink, useMomentLink, useUrl } from './sharedLink';
 import { texts } from './texts';
 
 /** The link of this moment for the phones of a class, which keep their own language and look. */
@@ -27,6 +28,12 @@ function Made({ link, onClose }: { readonly link: Link; readonly onClose: () => 
       [link],
     ),
   );
+  const searchedAt = useOrreryState((state) => (isFound(state) ? state.view.ledFrom.found : ''));
+  // A find's own link is too long to scan; at a lesson's end every phone's search finds the same.
+  if (url.length > QR_MAX && searchedAt?.match(/^#\/s\/.*[?&]n=/))
+    return (
+      <QrScreen url={url.replace(/#.*/, searchedAt)} line={words.qrOfSearch} onClose={onClose} />
+    );
   const { t } = link.view;
   const line = t === undefined ? title : words.moment(title, printTime(t));
   return <QrScreen url={url} line={line} onClose={onClose} />;

@@ -29,6 +29,7 @@ interface ShareTexts {
   readonly qr: string;
   readonly qrRemedy: string;
   readonly qrOwn: string;
+  readonly qrOfSearch: string;
   readonly qrLabel: (title: string) => string;
   /** Why there is no code. */
   readonly qrTooLong: (length: string, most: number) => string;
@@ -89,6 +90,7 @@ const en: ShareTexts = {
   qr: 'QR code',
   qrRemedy: 'Copy it from Share to your course page, and have that page’s address shown here.',
   qrOwn: 'Address of your page',
+  qrOfSearch: 'The end of the lesson: search there for this run yourself',
   qrLabel: (title) => `QR code of the link: ${title}`,
   qrTooLong: (length, most) =>
     `No QR code: the link has ${length} characters, and codes of more than ${most} do not scan from a projector.`,
@@ -151,6 +153,7 @@ const ko: ShareTexts = {
   qr: 'QR 코드',
   qrRemedy: '공유에서 링크를 복사해 강의 페이지에 올리고, 그 페이지 주소를 여기에 넣으세요.',
   qrOwn: '내 페이지 주소',
+  qrOfSearch: '레슨의 끝이에요. 거기서 이 실행을 직접 찾아보세요',
   qrLabel: (title) => `링크의 QR 코드: ${title}`,
   qrTooLong: (length, most) =>
     `QR 코드가 없어요. 링크가 ${length}자인데, ${most}자가 넘는 코드는 프로젝터에서 읽히지 않아요.`,

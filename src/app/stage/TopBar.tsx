@@ -8,8 +8,8 @@ import { secondLang } from '../../store/view';
 import { useSay } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useLesson } from '../lesson/useLesson';
-import { backToLesson, isFound } from '../playback/depth';
-import { toLessonBefore } from '../playback/lessonSteps';
+import { backToLesson } from '../playback/depth';
+import { isFound, toLessonBefore } from '../playback/lessonSteps';
 import { EditButton } from '../sharing/EditButton';
 import { FindButton, KeysButton, LangButton, ThemeButton } from './ViewButtons';
 

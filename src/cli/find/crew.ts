@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import type { OnRun, Report } from '../../search/expedition';
-import { AskError } from '../../search/goals';
+import { AskError } from '../../search/grammar';
 import type { Ask } from '../../search/question';
 import type { Said } from './explorer';
 

@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { explore, type OnRun, type Report } from '../../search/expedition';
-import { AskError, type Refusal } from '../../search/goals';
+import { AskError, type Refusal } from '../../search/grammar';
 import { searchOf } from '../../search/question';
 
 /** A thread of `npm run find`: it is born with the question, and makes each expedition whose number it is sent. */

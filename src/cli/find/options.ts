@@ -5,7 +5,8 @@ import { parse } from 'yaml';
 import { suggestion } from '../../components/suggest';
 import { parseDuration, writtenDuration } from '../../components/values';
 import { KINDS, MOST, RULES } from '../../scenario/schema';
-import { COMPARISONS, READY, type Settings } from '../../search/goals';
+import { READY, type Settings } from '../../search/goals';
+import { COMPARISONS } from '../../search/grammar';
 import type { Ask } from '../../search/question';
 
 /** The words after `npm run find`. */

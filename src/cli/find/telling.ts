@@ -66,7 +66,7 @@ export function inWords(search: Search, { base, shard, shards }: Options): Telle
   async function told(shown: Shown): Promise<string> {
     // The number of an event says nothing here; the link selects it.
     const where = /^(event\/|$)/.test(shown.about) ? '' : ` (${shown.about})`;
-    const asked = shown.says === null ? '' : `${what}: `;
+    const asked = shown.near < 1 ? '' : `${what}: `;
     const lines = [
       ...circumstancesOf(shown, 'en'),
       ...storyOf(shown, 'en').map(

@@ -147,7 +147,8 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
       ? sumOf({ ready, least }, { x: x + side + over, y: topOf(least) }, input)
       : [],
     deadline:
-      show.has('deadline') && deployment !== null
+      // Until then the reason is one of calm progress, and no alarm.
+      show.has('deadline') && deployment?.progressing === 'ProgressDeadlineExceeded'
         ? {
             x: nodes[0]?.x ?? room.x,
             y: own.deployment === null ? ground + 20 : own.deployment.y + SAID,
