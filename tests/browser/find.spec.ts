@@ -86,6 +86,7 @@ if (FULL) {
     await page.keyboard.press('q');
     await expect(page.getByRole('img', { name: /#\/s\/break-raft\?n=8/ })).toBeVisible();
     await page.keyboard.press('q');
+    await expect(page.getByRole('dialog', { includeHidden: true })).toHaveCount(0);
     await page.keyboard.press('PageUp');
     await expect(caption).toContainText('isolate');
     await page.keyboard.press('PageUp');
@@ -94,6 +95,21 @@ if (FULL) {
     await expect(button(page, 'Let Orrery search')).toBeVisible();
     await page.keyboard.press('PageDown');
     await expect(page).toHaveURL(/disturbing-rejoin/);
+  });
+
+  test("a rollout's find is told in the picture of its lesson, and leads back there", async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, '#/s/break-rollout?n=8');
+    await button(page, 'Let Orrery search').click();
+    await button(page, 'Search').click();
+    await expect(said(page)).toContainText('Found after', { timeout: 45_000 });
+    await openFound(page);
+    await expect(page.locator('.say')).toContainText('no node takes');
+    await expect(page.locator('.picture')).toContainText('v2');
+    await page.getByRole('button', { name: 'Done' }).click();
+    await expect(page).toHaveURL(/break-rollout\?n=8/);
   });
 
   test("a lesson's question is cancelled, ends honestly, and is found without a rule", async ({

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { nextLesson } from '../gallery/lessonPath';
+import { isFound } from '../playback/lessonSteps';
 import { texts } from './lessonTexts';
 import { segmentAt, segmentsOf } from './segments';
 import { useAsked, useScreen, useWatching } from './watching';
@@ -84,11 +85,13 @@ function Buttons() {
     useScreen((screen) => screen.step);
   const step = useScreen((screen) => screen.step);
   const isBoxed = useOrrery().box !== undefined;
-  const hasNoNext = useOrreryState(
+  const isAtEnd = useOrreryState(
     ({ run }) =>
-      (isBoxed && isLast) ||
-      (run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1),
+      run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1,
   );
+  // Behind a find comes the place where it was asked for.
+  const leadsBack = useOrreryState(isFound) && isAtEnd;
+  const hasNoNext = (isBoxed && isLast) || (isAtEnd && !leadsBack);
   const asked = useAsked();
   const isGuessed = useOrreryState(
     ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
@@ -97,7 +100,8 @@ function Buttons() {
   // Behind the end of the path comes the list of lessons.
   const isFinal = useOrreryState(({ run }) => nextLesson(run?.input.scenario.id ?? '') === null);
   const beyond = isFinal ? words.lessons : words.nextLesson;
-  const onward = isLast && !isBoxed ? beyond : isAsking ? words.showMe : words.next;
+  const onward =
+    isLast && !isBoxed ? beyond : isAsking ? words.showMe : leadsBack ? words.done : words.next;
   return (
     <div className="steps">
       <button type="button" className="btn back" disabled={isFirst} onClick={moves.back}>

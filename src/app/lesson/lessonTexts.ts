@@ -25,6 +25,7 @@ interface LessonTexts {
   readonly showMe: string;
   readonly computing: string;
   readonly nextLesson: string;
+  readonly done: string;
   readonly picture: string;
   readonly options: string;
   readonly pick: string;
@@ -79,6 +80,7 @@ const en: LessonTexts = {
   showMe: 'Show me',
   computing: 'Working…',
   nextLesson: 'Next lesson',
+  done: 'Done',
   picture: 'Picture',
   options: 'Your guess',
   zone: 'Zone',
@@ -131,6 +133,7 @@ const ko: LessonTexts = {
   showMe: '바로 보기',
   computing: '계산 중…',
   nextLesson: '다음 레슨',
+  done: '마치기',
   picture: '그림',
   options: '예측',
   zone: '존',

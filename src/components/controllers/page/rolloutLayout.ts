@@ -164,7 +164,8 @@ function nodesOf(
   pile: Readonly<Record<'x' | 'ground' | 'row' | 'rows' | 'gap', number>>,
 ): NodeMark[] {
   if (!show.has('nodes') || show.has('sets')) return [];
-  const row = pile.row * Math.min(1, pile.rows / nodes.length);
+  // Beside a pile of many small pods they keep the height of their two lines.
+  const row = Math.min(Math.max(pile.row, 56), (pile.row * pile.rows) / nodes.length);
   const width = Math.min(144, pile.x - room.x - 28);
   const x = Math.max(room.x, pile.x - width - 64);
   const needed = pods.at(-1)?.milliCpu ?? 0;
