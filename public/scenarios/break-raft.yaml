@@ -179,13 +179,14 @@ closing:
     en: A real etcd member answers its leader only when its disk has the write.
     ko: 실제 etcd 멤버는 디스크에 쓴 뒤에야 리더에게 답해요.
   challenge:
-    en: Replay this with the rule on. Or switch another rule off, and let Orrery search for a run that breaks Raft.
-    ko: 규칙을 켜고 다시 돌려 보세요. 다른 규칙을 끄고 Raft가 깨지는 실행을 Orrery가 찾게 해도 돼요.
+    en: Replay this with the rule on. Or drop another rule, one vote in a term, and let Orrery find what breaks.
+    ko: 규칙을 켜고 다시 돌려 보세요. 한 임기에 한 표라는 다른 규칙을 끄면 무엇이 깨지는지 Orrery가 찾게 해도 돼요.
   deeds:
-    - label: { en: Go back and switch it on, ko: 돌아가서 규칙 켜기 }
+    - label: { en: Switch it on, ko: 규칙 켜기 }
       at: 900ms
       after: 2200ms
       rests: true
+      inPicture: true
       actions: [{ do: set, rule: persistBeforeAnswer, to: true }]
       because:
         en: e2 crashes before it has said “saved”. So x=2 never gets its “ok”, and no promise is broken.

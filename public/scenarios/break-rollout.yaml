@@ -182,13 +182,14 @@ closing:
     en: With up to three pods the default lets none be missing. The deadline is shortened here; by default it is ten minutes.
     ko: 파드가 셋 이하면 기본값으로는 하나도 뺄 수 없어요. 기한은 여기서만 줄였고 기본값은 십 분이에요.
   challenge:
-    en: Go back, and get it going with the node closed. Or let Orrery search for another single deed that stops an update.
+    en: Go back, and get it going with the node closed. Or let Orrery search for another way to stop an update.
     ko: 돌아가서 node-d를 닫은 채로 끝내 보세요. 업데이트를 멈추는 또 다른 행동 하나를 Orrery가 찾게 해도 돼요.
   deeds:
     - label: { en: Let one pod be missing, ko: 하나는 빠져도 되게 하기 }
       at: 52s
       after: 25s
       rests: true
+      inPicture: true
       actions:
         - do: apply
           objects:

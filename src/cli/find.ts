@@ -110,7 +110,10 @@ async function searched(
     }
     if (heard.includes('SIGTERM')) return 128 + constants.signals.SIGTERM;
     // Without one of its rules Raft trips its own assertions, as it should.
-    if (tally.failed === null || Object.values(search.scenario.cluster.etcd.rules).includes(false))
+    if (
+      !tally.failed?.isOfModel ||
+      Object.values(search.scenario.cluster.etcd.rules).includes(false)
+    )
       return 0;
     io.err(
       `The model has failed in ${counted(tally.failed.runs, 'run')}: ${tally.failed.message}\n`,

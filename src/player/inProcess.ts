@@ -40,6 +40,7 @@ const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
   'trace',
   'traceHash',
   'whatIf',
+  'tried',
 ]);
 
 /** Milliseconds. Short runs come at once and whole: nobody sees a timeline that grows for three frames. */

@@ -52,7 +52,8 @@ type Own =
   | 'traceHash'
   | 'transcript'
   | 'way'
-  | 'whatIf';
+  | 'whatIf'
+  | 'tried';
 export type Inquiry = Own | keyof Questions;
 
 export async function inquire(
@@ -178,6 +179,7 @@ const inquiries: {
   // Every pause asks for it: a long run would be computed again each time.
   way: ({ history, step }) => ({ way: history.isLong ? '' : wayTo(history, step) }),
   whatIf: async (...asked) => (await import('./supposing')).whatIf(...asked),
+  tried: async (...asked) => (await import('./supposing')).tried(...asked),
 };
 
 const notesByReason = new Map<

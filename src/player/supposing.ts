@@ -14,6 +14,8 @@ import type { Future, Queries } from './types';
 
 /** Microseconds that a future is followed for: several elections, and longer than a client waits. */
 const FOLLOWED = 10_000_000;
+/** Microseconds on the screen of a closing's deed: as long as a step may be, for it tells as much as several. */
+const TRIED = 6_000_000;
 /** Instants at which a film lingers, at the most. */
 const STOPS = 8;
 
@@ -50,6 +52,29 @@ export function whatIf(
     stopped: futureOf(changed, from, later(done, isHeld ? held : far), done, components),
     lesson: futureOf(history, from, later(from, own), from, components),
   };
+}
+
+/** The run on the stage must be complete. Throws if the closing has no such deed with a time. */
+export function tried(
+  { history, branch }: Place,
+  { deed }: Queries['tried']['ask'],
+  components: readonly Answers[],
+): Queries['tried']['answer'] {
+  const { at = null, after = 0, actions = [] } = history.input.scenario.closing?.deeds[deed] ?? {};
+  if (at === null) throw new Error(`the closing has no deed ${deed} with a time`);
+  const changed = branch([...history.input.actions, ...actions.map((action) => ({ at, action }))]);
+  const future = (run: History): Future => {
+    const [from, done, to] = [Math.max(0, at - 1), at, Math.min(at + after, run.endAt)];
+    const { scene, ...rest } = futureOf(
+      run,
+      instantAt(run, from),
+      instantAt(run, to),
+      instantAt(run, done),
+      components,
+    );
+    return { ...rest, scene: { ...scene, lasts: TRIED } };
+  };
+  return { isHeld: false, stopped: future(changed), lesson: future(history) };
 }
 
 function instantAt(history: History, at: number): Instant {
@@ -110,7 +135,9 @@ function futureOf(
     .filter((event) => isDeed(event) || isTurn(event, hasClients))
     .map(({ at }) => instantAt(history, at));
   // Of Kubernetes it is the lesson that knows what is worth seeing.
-  const stops = cluster.kube === null ? [] : lesson.map(({ stop }) => resolveMoment(history, stop));
+  const stops = (cluster.kube === null ? [] : lesson)
+    .flatMap(({ stop, scene }) => [...(scene?.through ?? []), stop])
+    .map((ref) => resolveMoment(history, ref));
   const passed = [...turns, ...stops]
     .flatMap((one) => (one !== null && one.step > done.step && one.step < to.step ? [one] : []))
     .slice(0, STOPS);

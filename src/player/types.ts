@@ -335,6 +335,8 @@ export interface Queries extends OfComponents {
     };
     answer: { readonly stopped: Future; readonly lesson: Future; readonly isHeld: boolean };
   };
+  /** The same for the deed with this index of the lesson's closing, from its `at` until `after`. */
+  tried: { ask: { readonly deed: number }; answer: Queries['whatIf']['answer'] };
   /** What a figure draws at the cursor besides the objects of the frame, by keys. */
   scenery: {
     ask: { readonly figure: string } & Elsewhere;

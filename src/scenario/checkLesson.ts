@@ -29,6 +29,15 @@ export function checkLesson(scenario: Scenario): Finding[] {
           )
         : [],
     ),
+    ...(scenario.closing?.deeds ?? []).flatMap(({ inPicture, at, after, because }, i) =>
+      inPicture && (at === null || after === undefined || because === undefined)
+        ? finding(
+            ['closing', 'deeds', i, 'inPicture'],
+            'its scene has no beginning, end or sentence',
+            'write at, after and because',
+          )
+        : [],
+    ),
     ...lesson.flatMap((step, i): Finding[] => {
       const path = ['lesson', i];
       const found = late(step.stop)

@@ -396,6 +396,7 @@ const closing = v.strictObject({
           at: v.optional(v.nullable(duration), null),
           after: v.optional(duration),
           rests: v.optional(v.boolean()),
+          inPicture: v.optional(v.boolean()),
           because: v.optional(bilingual),
           actions: v.pipe(
             v.array(action),

@@ -158,6 +158,8 @@ export interface Closing {
     readonly after?: Micros | undefined;
     /** The run pauses then: the result would pass before it is read. */
     readonly rests?: boolean | undefined;
+    /** Its button stands at the lesson's end as well, and plays it there in the figure, from `at` until `after`. */
+    readonly inPicture?: boolean | undefined;
     /** In place of the closing's, where that would give away the other buttons. */
     readonly because?: Bilingual | undefined;
     readonly actions: readonly Action[];

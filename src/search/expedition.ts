@@ -5,7 +5,7 @@ import { compile } from '../scenario/compile';
 import { outcomeOf } from '../scenario/outcome';
 import { readDocument } from '../scenario/read';
 import type { Scenario } from '../scenario/types';
-import { type Doubts, type Failed, FEW, type Shown, shownOf } from './finds';
+import { type Doubts, doubtsOfAll, type Failed, FEW, type Shown, shownOf } from './finds';
 import { MISCHIEF, type Mischief, mischiefIn } from './mischief';
 import { asDone, groundName, nameOf, simplerThan, withSetting } from './plans';
 import { checkPath, documentOf, offOf, type Search } from './question';
@@ -147,7 +147,9 @@ class Expedition {
   private count({ peak, failure, isConstant }: Trial): void {
     this.isConstant ||= isConstant;
     if (failure !== null)
-      this.failed = { message: failure, ...this.failed, runs: (this.failed?.runs ?? 0) + 1 };
+      this.failed = doubtsOfAll(
+        [this.failed, { ...failure, runs: 1 }].map((failed) => ({ failed, blind: [], isConstant })),
+      ).failed;
     this.runs += 1;
     this.nearest = Math.max(this.nearest, peak.near);
     this.onRun({ isShrinking: false, near: this.nearest });

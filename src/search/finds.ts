@@ -120,7 +120,7 @@ function tellingOf(shown: Shown, title: Bilingual, figure: Ready['figure']): Wri
       return {
         stop,
         say: told(' · ', at),
-        ...(figure && i === 0 && { from: stop, show: figure.show }),
+        ...(figure && (i === 0 ? { from: stop, show: figure.show } : { fly: figure.fly ?? [] })),
       };
     }),
   };
@@ -142,8 +142,7 @@ export function byWorth(a: Shown, b: Shown): number {
 
 /** The same for two finds that differ only in when and whom their deeds strike. */
 export function wayOf({ deeds, settings }: Shown): string {
-  const rules = RULES.filter((rule) => settings[`cluster.etcd.rules.${rule}`] === false);
-  return [...deeds.map(({ action }) => action.do), ...rules].join();
+  return [...deeds.map(({ action }) => action.do), ...Object.keys(settings).sort()].join();
 }
 
 /** As the page's clock shows it. */
@@ -199,10 +198,12 @@ export function settingName(path: string, lang: Lang): string {
   return names[path] ?? path;
 }
 
-/** Runs that an assertion or a bound of the model has ended before their time, and what the first of them said. */
+/** Runs that an assertion or a bound has ended before their time, and what the first of them said. */
 export interface Failed {
   readonly runs: number;
   readonly message: string;
+  /** It was the model in one of them at least, and not only the search's own bound. */
+  readonly isOfModel: boolean;
 }
 
 /** What makes an empty search worth less than it sounds. */
@@ -217,10 +218,11 @@ export interface Doubts {
 /** Of all these runs together; of none there is no doubt. */
 export function doubtsOfAll(all: readonly Doubts[]): Doubts {
   const failed = all.flatMap((one) => one.failed ?? []);
+  const telling = failed.find(({ isOfModel }) => isOfModel) ?? failed[0];
   const runs = failed.reduce((sum, one) => sum + one.runs, 0);
   return {
     blind: all[0]?.blind.filter((part) => all.every(({ blind }) => blind.includes(part))) ?? [],
-    failed: failed[0] === undefined ? null : { ...failed[0], runs },
+    failed: telling === undefined ? null : { ...telling, runs },
     isConstant: all.some(({ isConstant }) => isConstant),
   };
 }
@@ -268,7 +270,7 @@ const en = {
   noPath: (path: string) => `The path ${path} led nowhere in any run: is it spelt right?`,
   noEvent: (part: string) => `No run had anything like “${part}”, with whatever values.`,
   failed: ({ runs, message }: Failed) =>
-    `The model itself ended ${runs} of the runs early, so these show nothing: ${message}.`,
+    `An error or a bound ended ${runs} of the runs early, so these show nothing: ${message}.`,
   constant: 'In some runs it was so from the start to the end; a find is what becomes so.',
   followed: 'What had begun was followed for as long as it held.',
   tooShort: 'but not for long enough',
@@ -304,7 +306,7 @@ const ko: typeof en = {
   noPath: (path) => `${path} 경로에는 어느 실행에서도 값이 없었어요. 철자가 맞나요?`,
   noEvent: (part) => `값이 무엇이든 이런 이벤트는 어느 실행에도 없었어요: “${part}”.`,
   failed: ({ runs, message }) =>
-    `실행 ${runs}개는 모델이 도중에 끝내서 아무것도 보여 주지 못해요: ${message}.`,
+    `실행 ${runs}개는 오류나 한도로 도중에 끝나서 아무것도 보여 주지 못해요: ${message}.`,
   constant: '처음부터 끝까지 그런 실행도 있었어요. 도중에 그렇게 되는 것만 찾아요.',
   followed: '일단 시작된 것은 이어지는 동안 끝까지 지켜봤어요.',
   tooShort: '하지만 충분히 오래가지 않아요',

@@ -114,7 +114,11 @@ export interface Ready {
   readonly document?: Written;
   /** What a reader has to know of that document, and the lesson's figure in which its finds are told. */
   readonly setup?: Bilingual;
-  readonly figure?: { readonly name: string; readonly show: readonly string[] };
+  readonly figure?: {
+    readonly name: string;
+    readonly show: readonly string[];
+    readonly fly?: readonly Written[];
+  };
   readonly settings?: Settings;
   readonly kinds?: readonly Kind[];
 }
@@ -145,6 +149,7 @@ export const READY: readonly Ready[] = [
     },
     ground: ETCD,
     probe: loosely(probes.brokenPromise),
+    figure: { name: 'ring', show: ['members', 'ownTerms'], fly: [{ type: 'VoteResp', first: 4 }] },
     isOfRaft: true,
     clients: [WRITER],
   },

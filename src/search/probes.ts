@@ -275,9 +275,12 @@ export const readBackInTime: Probe<readonly Heard[]> = (before, event, world) =>
   const newer = known.findLast(({ at, index }) => at < heard.sentAt && index > heard.index);
   if (heard.isRead && newer !== undefined) {
     const [en, ko] = heard.index === 0 ? ['nothing', '값 없음'] : [heard.written, heard.written];
+    // Entities of this kind hold clients.
+    const reader = world.entities.get(event.to)?.state as ClientState | undefined;
+    const isAllowed = reader?.spec.consistency === 'serializable';
     const says = {
-      en: `a read returns ${en}, though a client had heard of ${newer.written} before it was sent`,
-      ko: `읽기 결과: ${ko}. 그 전에 이미 ${newer.written} 값을 들은 클라이언트가 있어요`,
+      en: `a read returns ${en}, though a client had heard of ${newer.written} before it was sent${isAllowed ? '. etcd allows that of a serializable read, which one member answers alone; by default reads are linearizable' : ''}`,
+      ko: `읽기 결과: ${ko}. 그 전에 이미 ${newer.written} 값을 들은 클라이언트가 있어요${isAllowed ? '. 멤버 혼자 답하는 serializable 읽기에서는 허용돼요. 기본값은 linearizable이에요' : ''}`,
     };
     return { near: 1, says, memory };
   }
@@ -395,10 +398,17 @@ export const tooManyPods = ofObjects(
       ).length;
     const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
     const found = owners.find((one) => runningOf(one) > one.spec.replicas);
+    const kept = all<Pod>('pods').flatMap(({ metadata }) =>
+      metadata.deletionTimestamp ? [] : metadata.uid,
+    );
+    // A kubelet's own copy of a pod says what it has heard.
+    const deaf = pods.find(
+      ({ metadata }) => !metadata.deletionTimestamp && !kept.includes(metadata.uid),
+    )?.spec.nodeName;
     const [runs, asked] = [found && runningOf(found), found?.spec.replicas];
     return holdsOf(found, (name) => ({
-      en: `${runs} pods of ${name} really run, and it asks for ${asked}`,
-      ko: `${name}의 파드가 실제로 ${runs}개 도는데, 요청한 것은 ${asked}개예요`,
+      en: `${runs} pods of ${name} really run, and it asks for ${asked}${deaf ? `: ${deaf} has not heard that its pod is deleted` : ''}`,
+      ko: `${name}의 파드가 실제로 ${runs}개 도는데, 요청한 것은 ${asked}개예요${deaf ? `. ${deaf} 노드는 파드가 삭제된 것을 듣지 못했어요` : ''}`,
     }));
   },
   { ofMachines: true },
@@ -428,13 +438,12 @@ export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, 
     ({ metadata }) =>
       metadata.namespace === found.metadata.namespace && selects(selector, metadata.labels ?? {}),
   );
-  const done = own.filter(
-    (pod) => isReady(pod) && imagesOf(pod.spec) === imagesOf(template.spec),
-  ).length;
-  const waiting = own.filter(({ spec }) => !spec.nodeName).length;
+  const ready = own.filter(isReady);
+  const done = ready.filter(({ spec }) => imagesOf(spec) === imagesOf(template.spec)).length;
+  const [old, waiting] = [ready.length - done, own.filter(({ spec }) => !spec.nodeName).length];
   const says = (name: string) => ({
-    en: `${name} has its new image in ${done} of ${replicas} pods${waiting > 0 ? `; no node takes the ${waiting === 1 ? 'pod that waits' : `${waiting} pods that wait`}` : ''}`,
-    ko: `${name} 파드 ${replicas}개 중 새 이미지로 도는 것은 아직 ${done}개예요${waiting > 0 ? `. 기다리는 ${waiting}개는 받아 줄 노드가 없어요` : ''}`,
+    en: `${name} wants ${replicas} new pods: ${done} new and ${old} old run${waiting > 0 ? `, and no node takes the ${waiting} Pending` : ''}`,
+    ko: `${name}에 필요한 새 파드는 ${replicas}개인데 새것 ${done}개, 옛것 ${old}개가 돌아요${waiting > 0 ? `. Pending인 ${waiting}개는 받아 줄 노드가 없어요` : ''}`,
   });
   return { ...holdsOf(found, says), memory };
 });

@@ -120,10 +120,10 @@ export function searchOf(ask: Ask): Search {
     .filter(([path]) => !Array.isArray(lookUp(document, path)))
     .map(([path, values]) => [path, values.filter((value) => isValid(path, value))] as const)
     .filter(([, values]) => values.length > 0);
-  if ('seed' in (ask.settings ?? {}))
+  for (const name of ['seed', 'until'].filter((one) => one in (ask.settings ?? {})))
     throw refused(
-      ['the seed is no setting', '시드는 설정이 아니에요'],
-      ['it varies by itself, unless it is kept', '고정하지 않으면 저절로 바뀌어요'],
+      [`${name} is no setting`, `설정이 아니에요: ${name}`],
+      ['the search has an option of its own for it', '탐색에 따로 옵션이 있어요'],
     );
   for (const [path, values] of Object.entries(ask.settings ?? {}))
     for (const value of values) scenarioOf(withSettings(document, { [path]: value }));
@@ -141,23 +141,26 @@ export function searchOf(ask: Ask): Search {
     );
   }
   const scenario = scenarioOf(withSettings(document, offOf(off)));
+  const settings = ask.settings ?? Object.fromEntries(usual);
+  const canVary = !keepsSeed || (deeds > 0 && kinds.length > 0) || Object.keys(settings).length > 0;
+  const runs = canVary ? budget : 1;
   return {
     sentence: ask.goal,
     goal,
-    staged: staged ?? null,
+    staged: staged ?? ((ask.document === undefined && goal.parts.length === 1 && ready) || null),
     document,
     scenario,
     until: writtenDuration(scenario.until),
     offered: Object.fromEntries(offered),
-    budget,
+    budget: runs,
     seed,
     deeds,
     kinds,
-    settings: ask.settings ?? Object.fromEntries(usual),
+    settings,
     keepsSeed,
     off,
-    expeditions: Array.from({ length: Math.ceil(budget / size) }, (_, i) =>
-      Math.min(size, budget - i * size),
+    expeditions: Array.from({ length: Math.ceil(runs / size) }, (_, i) =>
+      Math.min(size, runs - i * size),
     ),
   };
 }

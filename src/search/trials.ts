@@ -86,8 +86,8 @@ export interface Trial {
   readonly read: readonly number[];
   /** What is sought was so from its start to its end. */
   readonly isConstant: boolean;
-  /** Why the model has ended it before its time; null = it has not. */
-  readonly failure: string | null;
+  /** Why it has ended before its time, and whether the model or the search has ended it; null = it has not. */
+  readonly failure: { readonly message: string; readonly isOfModel: boolean } | null;
 }
 
 /** Turns of the clock in a run, for deeds that follow nothing in particular. */
@@ -108,7 +108,7 @@ export function play(
   const turns = parent === null ? [] : sharedTurns(parent, plan);
   const resumed = turns.at(-1);
   let state = resumed ? acted(resumed, plan, watched) : startOf(scenario, goal, parts);
-  let failure: string | null = null;
+  let failure: Trial['failure'] = null;
   while (state.peak.near < 1) {
     const { held, system, world, counts, peak } = state;
     // A run that has just come nearer gets time to come nearer still; what holds is followed for as long as it has to.
@@ -117,8 +117,9 @@ export function play(
     const next = attempt(() => step(system, world, isBegun ? Number.POSITIVE_INFINITY : end));
     // Where nothing happens any more, what holds does so for good.
     if (next === null && isBegun) state = { ...state, peak: peakOf(1, state, goal) };
-    if (next instanceof ModelError) failure = next.message;
-    else if (world.step >= EVENTS) failure = `a run of a search has at most ${EVENTS} events`;
+    if (next instanceof ModelError) failure = { message: next.message, isOfModel: true };
+    else if (world.step >= EVENTS)
+      failure = { message: `a run of a search has at most ${EVENTS} events`, isOfModel: false };
     if (next === null || next instanceof ModelError || failure !== null) break;
     state = judged(state, next[0], next[1], goal, watched);
     const clocks = counts.clock ?? 0;

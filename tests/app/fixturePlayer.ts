@@ -138,6 +138,7 @@ export class FixturePlayer implements Player {
       fieldTable: { types: {}, kinds: [] },
       missed: [],
       whatIf: null as never,
+      tried: null as never,
       doubts: [],
       transcript: [],
       ending: null,

@@ -59,6 +59,23 @@ test('the page finds the run that Node finds, and the link of either opens it', 
   await expect.poll(() => snapshot(page)).toMatchObject({ at: 100_000 });
 });
 
+test("a closing's deed plays in the lesson's picture, beside what the lesson has", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/break-raft?n=8');
+  await button(page, 'Switch it on').click();
+  await expect(page.locator('.say')).toContainText('never gets its “ok”');
+  const picture = page.locator('.picture');
+  await expect(picture).toContainText(/with\s*the rule/);
+  await expect(picture).not.toContainText('after 3');
+  await button(page, 'As in the lesson').click();
+  await expect(picture).toContainText(/without\s*the rule/);
+  await expect(picture).toContainText('after 3');
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Let Orrery search')).toBeVisible();
+});
+
 if (FULL) {
   test('a clicker alone searches at the end of a lesson, goes through the find, and comes back', async ({
     page,
@@ -81,17 +98,17 @@ if (FULL) {
       await expect(page.getByRole('dialog')).toHaveCSS('opacity', opacity);
     }
     await page.keyboard.press('PageDown');
-    const caption = page.locator('.caption-text');
-    await expect(caption).toContainText('has voted for both');
+    const caption = page.locator('.say');
+    await expect(caption).toContainText('Without the rule');
     await page.keyboard.press('q');
     await expect(page.getByRole('img', { name: /#\/s\/break-raft\?n=8/ })).toBeVisible();
     await page.keyboard.press('q');
     await expect(page.getByRole('dialog', { includeHidden: true })).toHaveCount(0);
-    await page.keyboard.press('PageUp');
-    await expect(caption).toContainText('isolate');
-    await page.keyboard.press('PageUp');
-    await expect(caption).toContainText('Without the rule');
-    await page.keyboard.press('PageUp');
+    for (const words of ['isolate', 'has voted for both']) {
+      await page.keyboard.press('PageDown');
+      await expect(caption).toContainText(words);
+    }
+    await page.keyboard.press('PageDown');
     await expect(button(page, 'Let Orrery search')).toBeVisible();
     await page.keyboard.press('PageDown');
     await expect(page).toHaveURL(/disturbing-rejoin/);

@@ -133,7 +133,7 @@ describe('npm run find', () => {
   });
 
   test('does not pass for a clean search when the model has failed, unless a rule is off', async () => {
-    const failed = { runs: 1, message: 'a log has a gap' };
+    const failed = { runs: 1, message: 'a log has a gap', isOfModel: true };
     const failing: Command = (args, io) =>
       find(args, io, (ask) => ({
         ...inPlace(ask),

@@ -267,7 +267,11 @@ describe('a search', () => {
   it.runIf(IS_FULL)('counts the runs that have ended before their time', async () => {
     const document = { cluster: { etcd: { heartbeat: '1ms' } } };
     const { failed } = await first({ goal: 'two-leaders', document, until: '5m', budget: 1 });
-    expect(failed).toEqual({ runs: 1, message: expect.stringContaining('at most') });
+    expect(failed).toEqual({
+      runs: 1,
+      message: expect.stringContaining('at most'),
+      isOfModel: false,
+    });
   });
 
   it('says which event has never come with such fields', async () => {
@@ -296,6 +300,12 @@ describe('a search', () => {
     expect([best.near < 1, at(history.length, 'reallyRunning.total')]).toEqual([true, 1]);
   });
 
+  it('makes one run where nothing may vary', () => {
+    expect(
+      searchOf({ goal: 'two-leaders', deeds: 0, keepsSeed: true, settings: {} }).expeditions,
+    ).toEqual([1]);
+  });
+
   it('says which path has led nowhere', async () => {
     const { blind } = await first({
       goal: 'etcd.members.e9.term > 3 and etcd.term > 0',
@@ -321,6 +331,7 @@ describe('a search', () => {
     ],
     [{ goal: 'too-many-pods and stuck-rollout' }, /each bring a scenario/],
     [{ goal: 'no-write', settings: { seed: [7, 8] } }, /seed is no setting/],
+    [{ goal: 'no-write', settings: { until: ['1s'] } }, /until is no setting/],
     [{ goal: 'no-write', budget: 0 }, /budget cannot be 0/],
     [{ goal: 'no-write', settings: { 'cluster.etcd.members': [99] } }, /cluster\.etcd\.members/],
   ])('refuses %j', async (wrong, said) => {

@@ -31,8 +31,11 @@ export function FoundRun({ shown, children }: Props) {
     const { view, run } = store.getState();
     const { figure, lesson } = shown.document;
     // Who comes from a lesson stays in its picture, where the find has one; Explore is one key away.
+    // A hall hears the story from its beginning.
     const isTold = view.findOpen === 'lesson' && figure !== undefined && Array.isArray(lesson);
-    const hash = await formatLink(isTold ? { ...link, view: { step: lesson.length } } : link);
+    const hash = await formatLink(
+      isTold ? { ...link, view: { step: view.presenting ? 1 : lesson.length } } : link,
+    );
     // From one find to the next, the way back stays the one to where the first was asked for.
     const from = run?.input.scenario.id === 'found' ? {} : { found: window.location.hash || '#/' };
     changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...from } });

@@ -12,7 +12,7 @@ const en = {
     event: 'an event happens …',
     moment: 'a moment of the scenario has come …',
   },
-  happens: 'happens',
+  happens: 'has happened',
   hasCome: 'has come',
   fields: {
     path: 'Path',

@@ -28,7 +28,7 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   const step = useScreen((screen) => screen.step);
-  const { moves } = useWatching();
+  const { moves, screening } = useWatching();
   const box = useRef<HTMLDivElement>(null);
   const isShown = scenario?.closing != null && step >= scenario.lesson.length;
   // biome-ignore lint/correctness/useExhaustiveDependencies: words of another length leave other room.
@@ -47,7 +47,7 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
     return () => cancelAnimationFrame(frame);
   }, [stage, size, onStill, isShown, next, lang]);
   if (scenario?.closing == null || step < scenario.lesson.length) return null;
-  const { note, card, challenge } = scenario.closing;
+  const { note, card, challenge, deeds } = scenario.closing;
   const claim = claimOf(note);
   const isCorrected = claim?.margin != null;
   const words = texts[lang];
@@ -79,6 +79,19 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
           <p>
             <Words segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
           </p>
+        )}
+        {deeds.map(
+          ({ label, inPicture }, i) =>
+            inPicture && (
+              <button
+                key={label.en}
+                type="button"
+                className="btn"
+                onClick={() => screening.screen.setState({ supposed: i })}
+              >
+                {label[lang]}
+              </button>
+            ),
         )}
         <button type="button" className="btn" onClick={() => moves.explore()}>
           {words.exploreHere} <kbd>E</kbd>

@@ -83,9 +83,9 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const isAnswering = useAsked()?.state === 'answering';
   // A draft's lesson in its box has no Explore to go to.
   const stoppable = canAct && !isAnswering && box === undefined ? (running ?? null) : null;
-  function whatIf(stopped: string): void {
+  function whatIf(supposed: string): void {
     select(store, null);
-    screening.screen.setState({ stopped });
+    screening.screen.setState({ supposed });
   }
   if (answer === undefined) return null;
   const words = texts[lang];

@@ -102,7 +102,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
   const { box } = useOrrery();
   const slide = useSlide();
   const zoom = box ? 1 : slide;
-  const stopped = useScreen((screen) => screen.stopped ?? null);
+  const supposed = useScreen((screen) => screen.supposed ?? null);
 
   /** So that Space never repeats a button, and arrows are the lesson's again. */
   function letGo({ detail, target, currentTarget }: MouseEvent): void {
@@ -122,7 +122,7 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
       style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
       onClick={letGo}
     >
-      {stopped === null ? <Step next={next} /> : <WhatIf member={stopped} />}
+      {supposed === null ? <Step next={next} /> : <WhatIf what={supposed} />}
     </div>
   );
 }

@@ -2,7 +2,8 @@ import './whatIf.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { figureOf } from '../../components/panels';
 import type { Queries } from '../../player/types';
-import { printDuration } from '../../ui/narration';
+import type { Bilingual, Closing } from '../../scenario/types';
+import { plainText, printDuration, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
 import { tellDone } from '../acting/branchTexts';
@@ -22,11 +23,15 @@ type Futures = Queries['whatIf']['answer'];
 type Side = 'stopped' | 'lesson';
 
 /**
- * "What if it stops now?", in place of the step and in its figure. The lesson's own film waits where it was; the
+ * "What if it stops now?" of a member, or the closing's deed with that index, in place of the step and in its figure. The lesson's own film waits where it was; the
  * branch is only asked about, and becomes one of the viewer's when he takes it into Explore.
  */
-export default function WhatIf({ member }: { readonly member: string }) {
+export default function WhatIf({ what }: { readonly what: string | number }) {
   const { store, session } = useOrrery();
+  const member = String(what);
+  const deed = useOrreryState(({ run }) =>
+    typeof what === 'number' ? run?.input.scenario.closing?.deeds[what] : undefined,
+  );
   const lesson = useWatching();
   const [left] = useState(() => lesson.screening.screen.getState());
   const [question, setQuestion] = useState(() => {
@@ -41,14 +46,18 @@ export default function WhatIf({ member }: { readonly member: string }) {
   useEffect(() => {
     let isWanted = true;
     const { at = 0, step = 0 } = left.shot ?? {};
-    session.query('whatIf', { at, step, member, question }).then(
+    const asked =
+      typeof what === 'number'
+        ? session.query('tried', { deed: what })
+        : session.query('whatIf', { at, step, member: what, question });
+    asked.then(
       (found) => isWanted && setFutures(found),
       () => isWanted && setFutures('failed'),
     );
     return () => {
       isWanted = false;
     };
-  }, [session, left, member, question]);
+  }, [session, left, what, question]);
 
   const playOn = useCallback(() => {
     setFutures(null);
@@ -62,13 +71,15 @@ export default function WhatIf({ member }: { readonly member: string }) {
     // Until the branch is there, the picture stands as it was left.
     screening.screen.setState({ step: left.step, shot: left.shot });
     function back(): void {
-      lesson.screening.screen.setState({ stopped: null });
+      lesson.screening.screen.setState({ supposed: null });
       requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
     }
     async function explore(): Promise<void> {
       const { at = 0, step = 0 } = screening.screen.getState().shot ?? {};
       const words = texts[store.getState().view.lang];
       lesson.moves.explore();
+      // The task goes along by itself, with its buttons.
+      if (deed !== undefined) return;
       await session.settled();
       if (side === 'stopped') {
         await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
@@ -90,19 +101,31 @@ export default function WhatIf({ member }: { readonly member: string }) {
       explore: () => void explore(),
     };
     return { screening, moves };
-  }, [store, session, lesson, left, member, futures, side, playOn]);
+  }, [store, session, lesson, left, member, deed, futures, side, playOn]);
   useEffect(() => {
     const { screening } = watching;
-    if (futures !== null && futures !== 'failed') screening.go(left.step, 'playing');
+    // The end of a lesson is a still: this plays as its last step.
+    const last = (store.getState().run?.input.scenario.lesson.length ?? 1) - 1;
+    if (futures !== null && futures !== 'failed')
+      screening.go(Math.min(left.step, last), 'playing');
     return screening.close;
-  }, [watching, futures, left]);
+  }, [store, watching, futures, left]);
 
   return (
     <WatchingContext value={watching}>
       <LessonBar />
-      <Said member={member} futures={futures} side={side} />
-      <Stage futures={futures === 'failed' ? null : futures} side={side} onPlayOn={playOn} />
-      <Ways member={member} side={side} onSide={setSide} />
+      {deed === undefined ? (
+        <Said member={member} futures={futures} side={side} />
+      ) : (
+        <Tried deed={deed} futures={futures} side={side} />
+      )}
+      <Stage
+        futures={futures === 'failed' ? null : futures}
+        side={side}
+        hasNote={deed === undefined}
+        onPlayOn={playOn}
+      />
+      <Ways step={left.step} member={member} label={deed?.label} side={side} onSide={setSide} />
     </WatchingContext>
   );
 }
@@ -133,12 +156,37 @@ function Said(props: {
   );
 }
 
+/** Its author has said what comes of a closing's deed. */
+function Tried(props: {
+  readonly deed: Closing['deeds'][number];
+  readonly futures: Futures | 'failed' | null;
+  readonly side: Side;
+}) {
+  const { deed, futures, side } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const isOver = useScreen(({ state }) => state === 'over');
+  const words = texts[lang];
+  const because = plainText(renderNarration(deed.because?.[lang] ?? '', facts, lang));
+  const said =
+    futures === null ? lessonTexts[lang].computing : futures === 'failed' ? words.failed : because;
+  return (
+    <div className="say what-if" id="narration" lang={lang} aria-live="polite">
+      <p>
+        <b>{side === 'stopped' ? deed.label[lang] : words.asInLesson}.</b>{' '}
+        {side === 'stopped' && <span className={isOver ? '' : 'later'}>{said}</span>}
+      </p>
+    </div>
+  );
+}
+
 function Stage(props: {
   readonly futures: Futures | null;
+  readonly hasNote: boolean;
   readonly side: Side;
   readonly onPlayOn: () => void;
 }) {
-  const { futures, side, onPlayOn } = props;
+  const { futures, side, hasNote, onPlayOn } = props;
   const { moves } = useWatching();
   const lang = useOrreryState(({ view }) => view.lang);
   const isWall = useOrreryState(({ view }) => view.theme === 'projector');
@@ -184,7 +232,7 @@ function Stage(props: {
       {size !== null && shares !== null && (
         <>
           <Picture size={size} room={shares.room} still={null} supposed={more} />
-          {futures !== null && (
+          {futures !== null && hasNote && (
             <div
               className={`what-if-note ${hasVotes ? 'under-votes' : asks}`}
               lang={lang}
@@ -223,17 +271,20 @@ function Stage(props: {
 }
 
 function Ways(props: {
+  /** The one that was left. */
+  readonly step: number;
   readonly member: string;
+  /** Of a closing's deed. */
+  readonly label: Bilingual | undefined;
   readonly side: Side;
   readonly onSide: (side: Side) => void;
 }) {
-  const { member, side, onSide } = props;
+  const { step, member, label, side, onSide } = props;
   const { moves, screening } = useWatching();
   const lang = useOrreryState(({ view }) => view.lang);
-  const step = useScreen((screen) => screen.step);
   const number = useOrreryState(({ run }) => (run ? placeOf(run.input.scenario, step).number : 1));
   const words = texts[lang];
-  const names = { stopped: words.ifStops(member), lesson: words.asInLesson };
+  const names = { stopped: label?.[lang] ?? words.ifStops(member), lesson: words.asInLesson };
   return (
     <footer className="control what-if">
       <fieldset aria-label={words.futures}>

@@ -17,8 +17,8 @@ export interface Screen {
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
   /** The step that Next cannot leave until the run has judged the guess before it. */
   readonly unmarked?: number | null;
-  /** The member whose stop is supposed: its what-if stands in place of the step. */
-  readonly stopped?: string | null;
+  /** A what-if in place of the step: of the member whose stop is supposed, or of the closing's deed with this index. */
+  readonly supposed?: string | number | null;
 }
 
 export interface Screening {
@@ -107,7 +107,7 @@ export function createScreening({ store, scene: fetchScene, clock }: Parts): Scr
     const shot = film?.shot(millis) ?? null;
     const isOver = shot?.isOver !== false;
     const state = isOver ? 'over' : 'playing';
-    screen.setState({ step, film, millis, shot, state, stopped: null });
+    screen.setState({ step, film, millis, shot, state, supposed: null });
     if (!isOver) loop.start();
     takeCue();
     // So that the next step is there as soon as it is wanted.
