@@ -130,7 +130,7 @@ test('manifests go into a draft, and so does what was done in its run', async ({
   ]);
   await expect(page.locator('.bd-note')).toContainText('values.yaml');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.getByTitle('Pause', { exact: true })).toBeVisible();
   await page.evaluate(() => window.orrery?.seek('end'));
   await page.getByRole('button', { name: 'Console' }).click();
   await page.locator('.dock textarea').fill('kubectl delete secret a -n shop');
