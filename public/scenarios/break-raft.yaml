@@ -145,8 +145,8 @@ lesson:
         - text: { en: "Go on, and fetch x=2 later", ko: 계속하다 x=2는 나중에 받아요 }
           if: { path: raft.violations, equals: 0 }
           because:
-            en: A leader fetches nothing. Its log overwrites the others.
-            ko: 리더는 받아 오지 않아요. 자기 로그로 남의 것을 덮어써요.
+            en: A leader fetches nothing, not even from e1’s disk.
+            ko: 리더는 받아 오지 않아요. e1의 디스크에 있어도요.
         - text: { en: Go on without x=2 for good, ko: 끝내 x=2 없이 계속해요 }
           because: { en: Not in this run., ko: 이번 실행에서는 아니에요. }
   - stop: { moment: settled }

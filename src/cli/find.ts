@@ -14,8 +14,8 @@ import type { Io } from './io';
 
 /**
  * `npm run find -- CONDITION …`: searches for a run in which something holds. Exit 0 whether or not there is one, for a
- * Job must not try again; 2 = invalid; 1 = the model has failed;
- * 143 = ended by SIGTERM, so that an evicted pod does not pass for a finished shard.
+ * Job must not try again; 2 = invalid; 1 = the model has failed; 143 = ended by SIGTERM, so that an evicted pod does
+ * not pass for a finished shard.
  */
 export async function find(
   args: readonly string[],

@@ -442,8 +442,8 @@ export const rollingOut = ofObjects<Readonly<Record<string, string>>>(({ all }, 
   const done = ready.filter(({ spec }) => imagesOf(spec) === imagesOf(template.spec)).length;
   const [old, waiting] = [ready.length - done, own.filter(({ spec }) => !spec.nodeName).length];
   const says = (name: string) => ({
-    en: `${name} wants ${replicas} new pods: ${done} new and ${old} old run${waiting > 0 ? `, and no node takes the ${waiting} Pending` : ''}`,
-    ko: `${name}에 필요한 새 파드는 ${replicas}개인데 새것 ${done}개, 옛것 ${old}개가 돌아요${waiting > 0 ? `. Pending인 ${waiting}개는 받아 줄 노드가 없어요` : ''}`,
+    en: `${name} wants ${replicas} pods, and ${ready.length} run: ${done} new, ${old} old.${waiting > 0 ? ` Counting the update’s extras, no node takes ${waiting} more.` : ''}`,
+    ko: `${name} 파드는 ${replicas}개가 필요하고 ${ready.length}개(새것 ${done}, 옛것 ${old})가 돌아요.${waiting > 0 ? ` 업데이트 여분까지 ${waiting}개는 받아 줄 노드가 없어요.` : ''}`,
   });
   return { ...holdsOf(found, says), memory };
 });

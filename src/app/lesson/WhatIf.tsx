@@ -23,8 +23,9 @@ type Futures = Queries['whatIf']['answer'];
 type Side = 'stopped' | 'lesson';
 
 /**
- * "What if it stops now?" of a member, or the closing's deed with that index, in place of the step and in its figure. The lesson's own film waits where it was; the
- * branch is only asked about, and becomes one of the viewer's when he takes it into Explore.
+ * "What if it stops now?" of a member, or the closing's deed with that index, in place of the step and in its figure.
+ * The lesson's own film waits where it was; the branch is only asked about, and becomes one of the viewer's when he takes
+ * it into Explore.
  */
 export default function WhatIf({ what }: { readonly what: string | number }) {
   const { store, session } = useOrrery();
