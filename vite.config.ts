@@ -52,7 +52,7 @@ const VISITS = [
   // With what home shares with the other pages, so that it fetches nothing of them.
   {
     name: 'page',
-    test: /app\/(?:main|shell\/Notice)\.tsx?$|ui\/(?:Menu\.tsx|styles\/acting\.css)$/,
+    test: /app\/(?:main|notices\/Notice)\.tsx?$|ui\/(?:Menu\.tsx|styles\/acting\.css)$/,
     priority: 4,
   },
   // What Lesson and Explore have in common: whoever is in one of them fetches nothing of the other. Cards and
@@ -155,17 +155,6 @@ function verbsWithoutOffers(): Plugin {
   };
 }
 
-/** A search reads documents in the worker, and the reader knows the panels' records. Their drawings stay on the page. */
-function panelsWithoutCode(): Plugin {
-  return {
-    name: 'panels-without-code',
-    transform: {
-      filter: { id: /\/src\/components\/(?:.*\/)?panels\.ts$/ },
-      handler: (code) => code.replace(/\bimport\(/g, 'Promise.reject('),
-    },
-  };
-}
-
 /** The page reads a search's sentence and runs none of its probes, which would bring every component along. */
 function pageWithoutComponents(): Plugin {
   return {
@@ -227,7 +216,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [shipped.worker, verbsWithoutOffers(), panelsWithoutCode()],
+    plugins: () => [shipped.worker, verbsWithoutOffers()],
     // What a worker needs at once is one file: in pieces it would be larger.
     rolldownOptions: {
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },

@@ -4,12 +4,6 @@ import { type ComponentType, createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { PATH } from '../src/app/gallery/lessonPath';
-import {
-  OVERVIEW_ROOMS,
-  PICTURE_ROOMS,
-  type Picture,
-  type PictureRoom,
-} from '../src/app/gallery/library';
 import { entryOf, type Opening, openingOf, posterOf } from '../src/app/gallery/poster';
 import { sharesOf } from '../src/app/lesson/room';
 import { readCluster } from '../src/components/apiserver/page/clusterMarks';
@@ -17,15 +11,23 @@ import { drawCluster } from '../src/components/apiserver/page/drawCluster';
 import { layoutOverview } from '../src/components/apiserver/page/overviewLayout';
 import { partsOf } from '../src/components/list';
 import { observe } from '../src/components/observe';
-import type { Figure, FigureProps } from '../src/components/panel';
-import { figureOf } from '../src/components/panels';
 import type { HeadStart } from '../src/player/headStart';
 import { History } from '../src/player/history';
 import { InProcessPlayer } from '../src/player/inProcess';
 import { Film, type Shot } from '../src/player/paced';
+import type { Figure } from '../src/scenario/figures';
+import { figureOf } from '../src/scenario/figures';
 import type { Scenario } from '../src/scenario/types';
 import { parseScenario } from '../src/scenario/yaml';
-import type { Lang } from '../src/store/view';
+import {
+  OVERVIEW_ROOMS,
+  PICTURE_ROOMS,
+  type Picture,
+  type PictureRoom,
+} from '../src/store/services/library';
+import type { Lang } from '../src/i18n/text';
+import type { FigureProps } from '../src/ui/viewProps';
+import { FIGURE_LOADERS } from '../src/views/figureLoaders';
 
 /**
  * The first picture of a lesson, by the very code that draws it when the lesson plays. It needs a document, which
@@ -88,7 +90,7 @@ export async function coverOf(scenario: Scenario): Promise<Readonly<Record<Lang,
   const isKube = scenario.cluster.kube != null;
   const figure = figureOf(isKube ? 'cluster' : 'ring');
   if (figure === null) throw new Error('there are figures of a cluster and of a ring');
-  const { default: Figure } = await figure.load();
+  const { default: Figure } = await FIGURE_LOADERS[figure.name]();
   const show = isKube
     ? figure.layers.filter((one) => one !== 'place')
     : ['members', 'leader', 'terms'];
@@ -106,7 +108,7 @@ async function firstPictureOf(
   const figure = figureOf(scenario.figure ?? '');
   const show = scenario.lesson[0]?.scene?.show;
   if (figure === null || show === undefined) return null;
-  const { default: Figure } = await figure.load();
+  const { default: Figure } = await FIGURE_LOADERS[figure.name]();
   if (scene === null) return null;
   const shot = new Film(scene, 0).shot(Number.POSITIVE_INFINITY);
   const ever = new Set(scenario.lesson.flatMap((step) => step.scene?.show ?? []));

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { PICTURE_ROOMS } from '../src/app/gallery/library';
 import type { Scenario } from '../src/scenario/types';
+import { PICTURE_ROOMS } from '../src/store/services/library';
 import { coverOf } from './drawFigure';
 import { CARD, pageOf } from './lessonArticle';
 import { createPainter, type Flat } from './lessonCard';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import type { Work } from '../src/app/shell/Licences';
+import type { Work } from '../src/app/licences/Licences';
 
 /** What may be shipped. Each asks for its text to go along and, EPL and MPL, for the way to the source; none for more. */
 const ALLOWED = [

@@ -1,14 +1,8 @@
-import './shell/dialog.css';
+import '../ui/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
 import { changeView } from '../store/store';
 import { nothingOpen } from '../store/view';
 import { useSay } from '../ui/i18n';
-import { part, Reload } from '../ui/later';
-import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../ui/orrery';
-import { hasInspectorColumn, useLayout } from '../ui/pageLayout';
-import { runCommand } from './playback/runCommand';
-import { reloadHere } from './sharing/comeBack';
-import { CrashBoundary } from './shell/Crash';
 import {
   anywhereCommandFor,
   type Command,
@@ -16,8 +10,14 @@ import {
   type Finder,
   lessonCommandFor,
   useKeyboard,
-} from './shell/keymap';
-import { Modal } from './shell/Modal';
+} from '../ui/keymap';
+import { part, Reload } from '../ui/later';
+import { Modal } from '../ui/Modal';
+import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../ui/orrery';
+import { hasInspectorColumn, useLayout } from '../ui/pageLayout';
+import { runCommand } from './playback/runCommand';
+import { reloadHere } from './sharing/comeBack';
+import { CrashBoundary } from './shell/Crash';
 
 // Whoever opens a scenario's link does not wait for home, nor the other way round.
 const Home = part(async () => ({ default: (await import('./gallery/Home')).Home }), {
@@ -42,7 +42,7 @@ const Announcer = part(() => import('./shell/Announcer'));
 
 // Each dialog is fetched when it is opened for the first time.
 const Keys = part(() => import('./shell/Keys'), { Frame });
-const Palette = part(() => import('./shell/Palette'), { Frame });
+const Palette = part(() => import('./palette/Palette'), { Frame });
 const Open = part(() => import('./sharing/OpenDialog'), { Frame });
 const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
 const Share = part(() => import('./sharing/ShareDialog'), { Frame });

@@ -1,9 +1,10 @@
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
 import '../ui/styles/controls.css';
-import { figureOf, panelOf } from '../components/panels';
 import { beginEarly } from '../player/workerPlayer';
-import { fetchPanelCode } from '../ui/panelCode';
+import { figureOf } from '../scenario/figures';
+import { FIGURE_LOADERS } from '../views/figureLoaders';
+import { prefetchPanels } from '../views/panelCode';
 import { FIRST_LESSON } from './gallery/lessonPath';
 import { fetchHeadStart, shipped } from './gallery/shipped';
 
@@ -40,14 +41,11 @@ async function prepare(id: string): Promise<void> {
     : figureOf(scenario.figure ?? '');
   if (figure !== null) {
     ask(import('./lesson/LessonPage'));
-    ask(figure.load());
+    ask(FIGURE_LOADERS[figure.name]());
     return;
   }
   ask(import('./stage/Stage'));
-  for (const name of scenario.panels) {
-    const panel = panelOf(name);
-    for (const part of [panel, panel?.foot]) if (part != null) ask(fetchPanelCode(part));
-  }
+  prefetchPanels(scenario.panels);
 }
 
 function ask(coming: Promise<unknown> | null): void {

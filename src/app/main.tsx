@@ -1,6 +1,5 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { panelOf } from '../components/panels';
 import { withHeadStart } from '../player/headStart';
 import { createPlayer } from '../player/workerPlayer';
 import { readDone, writeDone } from '../store/done';
@@ -8,18 +7,19 @@ import { BUILDER, PENDING, type Place } from '../store/place';
 import { isPlaying } from '../store/playback';
 import { preferenceChanges, readPreferences, writePreferences } from '../store/preferences';
 import { nameOfSelection } from '../store/selection';
+import type { Session } from '../store/services/session';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
 import { fetchTheRest, later } from '../ui/later';
 import { browserZoom, onResize, zoomOf } from '../ui/pageLayout';
-import { fetchPanelCode } from '../ui/panelCode';
+import { prefetchPanels } from '../views/panelCode';
 import { App } from './App';
 import { roleOf } from './classroom/role';
 import { createLibrary } from './gallery/library';
 import { fetchHeadStart, shipped } from './gallery/shipped';
 import { browserClock } from './playback/drawingLoop';
 import { rememberLesson, rememberStop } from './playback/remembering';
-import { createSession, type Session } from './playback/session';
+import { createSession } from './playback/session';
 import { createAddress } from './sharing/address';
 import { hearArrivals } from './sharing/arrivals';
 import { comeBack } from './sharing/comeBack';
@@ -152,9 +152,7 @@ async function fetchPanels(place: Place): Promise<void> {
   if (place.page !== 'stage' || place.route.kind !== 'scenario') return;
   const scenario = await library.find(place.route.id).catch(() => null);
   const names = place.panels ?? scenario?.panels ?? [];
-  for (const panel of names.map((name) => panelOf(name)))
-    for (const part of [panel, panel?.foot])
-      if (part != null) fetchPanelCode(part).catch(() => undefined);
+  prefetchPanels(names);
 }
 
 function firstView(): Partial<View> {

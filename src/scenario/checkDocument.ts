@@ -1,13 +1,6 @@
 import type { Condition } from '../components/contract';
 import { addedMembers } from '../components/etcd/names';
-import {
-  happenings,
-  namedEntities,
-  namedMachines,
-  namedParties,
-  ownLanes,
-} from '../components/list';
-import { panelOf } from '../components/panels';
+import { happenings, namedEntities, namedMachines, namedParties, ownLanes } from '../components/names';
 import { suggestion } from '../components/suggest';
 import { checkLesson } from './checkLesson';
 import {
@@ -19,6 +12,7 @@ import {
 } from './checkTimeline';
 import type { Finding, Path } from './findings';
 import { finding } from './findings';
+import { panelOf } from './panels';
 import { LANES } from './schema';
 import type { FactSpec, MomentRef, Question, RunTest, Scenario } from './types';
 

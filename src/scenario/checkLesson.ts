@@ -1,5 +1,5 @@
-import { figureOf } from '../components/panels';
 import { suggestion } from '../components/suggest';
+import { figureOf } from './figures';
 import { type Finding, finding, type Path } from './findings';
 import type {
   Bilingual,

@@ -1,6 +1,7 @@
-import { lanes, ownLanes } from '../components/list';
-import { figureOf } from '../components/panels';
+import { ownLanes } from '../components/names';
+import { lanes } from '../app/timeline/laneLabels';
 import { clusterOf } from '../components/schema';
+import { figureOf } from './figures';
 import type { RawDocument } from './schema';
 import type { BranchSpec, LessonStep, Scenario, UserAction, Variant } from './types';
 

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { lanes, namedKinds, VERBS } from '../components/list';
-import { FIGURES, PANELS } from '../components/panels';
+import { namedKinds } from '../components/names';
+import { lanes } from '../app/timeline/laneLabels';
+import { VERBS } from '../actions/registry';
 import { cluster, kubernetes } from '../components/schema';
 import {
   bilingual,
@@ -12,6 +13,8 @@ import {
   span,
   writtenDuration,
 } from '../components/values';
+import { FIGURES } from './figures';
+import { PANELS } from './panels';
 
 const scalar = v.union(
   [v.string(), v.number(), v.boolean(), v.null()],

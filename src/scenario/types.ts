@@ -1,8 +1,9 @@
 import type { Condition, EventPattern } from '../components/contract';
-import type { Action } from '../components/list';
-import type { FigureName, PanelName } from '../components/panels';
+import type { Action } from '../actions/registry';
 import type { ClusterSpec } from '../components/spec';
 import type { Micros } from '../kernel/types';
+import type { FigureName } from './figures';
+import type { PanelName } from './panels';
 import type { KINDS, RULES } from './schema';
 
 /** The scenario document `orrery/v1` after parsing and defaulting: complete, nothing optional by accident. */

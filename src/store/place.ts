@@ -1,5 +1,5 @@
 /** Where in the product the viewer is, as the link said. */
-import type { PanelName } from '../components/panels';
+import type { PanelName } from '../scenario/panels';
 
 /** What is on the stage: a shipped scenario, a document that came in the link, or a run that goes on elsewhere. */
 export type StageRoute =

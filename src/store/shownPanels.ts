@@ -1,5 +1,5 @@
-import type { Panel } from '../components/panel';
-import { PANELS, type PanelName, panelOf } from '../components/panels';
+import type { Panel } from '../scenario/panel';
+import { PANELS, type PanelName, panelOf } from '../scenario/panels';
 import type { State } from './store';
 
 /** Which panels are shown: what the viewer opened or closed, else the link, else the scenario. */

@@ -1,6 +1,6 @@
 import './sheets.css';
 import { useEffect, useState } from 'react';
-import type { FigureProps, PanelProps, Size } from '../components/panel';
+import type { Size } from '../scenario/panel';
 import { workloadOf } from '../store/selectors';
 import { lessonStepAt } from '../store/steps';
 import { type State, select } from '../store/store';
@@ -8,6 +8,7 @@ import { useAsked } from './asking';
 import { Drawing } from './Drawing';
 import { blend, drawMarks, highlighted, type Mark, word } from './marks';
 import { useOrrery, useOrreryState } from './orrery';
+import type { FigureProps, PanelProps } from './viewProps';
 
 /** A figure of a few objects as sheets with words on them. It is set twice, wide and narrow, and enlarged to its room. */
 export interface Sheets {

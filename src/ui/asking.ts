@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ChartView } from '../components/contract';
-import type { Side } from '../components/panel';
 import type { Queries, QueryName } from '../player/types';
 import { useOrrery, useOrreryState } from './orrery';
+import type { Side } from './viewProps';
 
 /**
  * Milliseconds that a place stays on screen before more than its frame is asked for: whoever runs through moments

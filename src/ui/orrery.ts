@@ -1,8 +1,8 @@
 import { createContext, type RefObject, useContext, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Library } from '../app/gallery/library';
-import type { Session } from '../app/playback/session';
-import type { Address } from '../app/sharing/address';
+import type { Address } from '../store/services/address';
+import type { Library } from '../store/services/library';
+import type { Session } from '../store/services/session';
 import type { State, Store } from '../store/store';
 import { type Turn, turnOf } from '../store/turns';
 

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import type { Variant } from '../components/panel';
+import type { Variant } from '../scenario/panel';
 import { type Staged, stagedPanels } from '../store/shownPanels';
 import type { Theme } from '../store/view';
 

@@ -1,9 +1,9 @@
 import { useCallback } from 'react';
-import type { Side } from '../components/panel';
 import { nameOfSelection, selectionOfName } from '../store/selection';
 import { changeView, select } from '../store/store';
 import { useOrrery, useOrreryState } from './orrery';
 import { hasInspectorColumn, layoutOf } from './pageLayout';
+import type { Side } from './viewProps';
 
 interface Picking {
   /** `etcd/e1`, `event/118`; null = nothing. */

@@ -2,7 +2,7 @@ import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Home } from '../../src/app/gallery/Home';
-import type { CatalogueEntry } from '../../src/app/gallery/library';
+import type { CatalogueEntry } from '../../src/store/services/library';
 import { OrreryContext } from '../../src/ui/orrery';
 import { stage, type TestStage } from './support/stage';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandFor, isKeptBy, type KeyPress, keyRows } from '../../src/app/shell/keymap';
+import { commandFor, isKeptBy, type KeyPress, keyRows } from '../../src/ui/keymap';
 
 function press(key: string, changes: Partial<KeyPress> = {}): KeyPress {
   return { key, altKey: false, shiftKey: false, ctrlKey: false, metaKey: false, ...changes };

@@ -73,10 +73,9 @@ it('every lesson asks something before it is opened, in its title or beside it',
 });
 
 it('first pictures have every sheet of style that their figures import', () => {
-  const figures = [...modules].flatMap(([file, text]) =>
-    [...text.matchAll(/= figure\(\{.*?import\('(.+?)'\)/gs)].map(([, name = '']) =>
-      join(dirname(file), `${name}.tsx`),
-    ),
+  const loaders = 'src/views/figureLoaders.ts';
+  const figures = [...(modules.get(loaders) ?? '').matchAll(/\(\) => import\('(.+?)'\)/g)].map(
+    ([, name = '']) => join(dirname(loaders), `${name}.tsx`),
   );
   expect(figures.length).toBeGreaterThan(0);
   const graph = graphOf(modules);

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { buttonsOf, tellDone } from '../../src/app/acting/branchTexts';
 import { differences } from '../../src/app/acting/differences';
+import { entriesOf, matching } from '../../src/app/palette/entries';
+import { type Entry, type Hands, search } from '../../src/app/palette/entry';
 import { linkOf } from '../../src/app/sharing/address';
-import { entriesOf, matching } from '../../src/app/shell/entries';
-import { type Entry, type Hands, search } from '../../src/app/shell/entry';
-import { capOf, capsOf, groupedRows, isPrinting } from '../../src/app/shell/keyCaps';
-import { commandFor, keyRows } from '../../src/app/shell/keymap';
 import { currentBranch } from '../../src/store/branches';
 import { namedPanels } from '../../src/store/shownPanels';
 import { select } from '../../src/store/store';
 import { TERMS } from '../../src/ui/glossary';
+import { capOf, capsOf, groupedRows, isPrinting } from '../../src/ui/keyCaps';
+import { commandFor, keyRows } from '../../src/ui/keymap';
 import { stage, type TestStage } from './support/stage';
 
 const unreachable = (what: string) => () => {

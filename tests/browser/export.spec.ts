@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny';
-import { FIGURES, PANELS } from '../../src/components/panels';
+import { FIGURES } from '../../src/scenario/figures';
+import { PANELS } from '../../src/scenario/panels';
 import {
   expect,
   expectAccessible,

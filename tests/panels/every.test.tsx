@@ -2,10 +2,14 @@ import { act, type ReactNode, Suspense } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { sharesOf } from '../../src/app/lesson/room';
-import type { Figure, Panel, Size } from '../../src/components/panel';
-import { FIGURES, PANELS } from '../../src/components/panels';
 import { Film, LEAD } from '../../src/player/paced';
+import type { Figure } from '../../src/scenario/figures';
+import { FIGURES } from '../../src/scenario/figures';
+import type { Panel, Size } from '../../src/scenario/panel';
+import { PANELS } from '../../src/scenario/panels';
 import { OrreryContext } from '../../src/ui/orrery';
+import { FIGURE_LOADERS } from '../../src/views/figureLoaders';
+import { PANEL_LOADERS } from '../../src/views/panelLoaders';
 import { openStage, stage, type TestStage } from '../app/support/stage';
 import { SHIPPED } from '../scenario/shipped';
 
@@ -71,7 +75,7 @@ test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
     const { instant } = on.store.getState();
     const { least, isLong = false } = panel;
     const size = typeof least === 'function' ? least(instant.objects, 'study') : least;
-    const { default: Drawn } = await panel.load();
+    const { default: Drawn } = await (PANEL_LOADERS[panel.name] ?? expect.fail('no loader'))();
     const props = {
       instant,
       size,
@@ -88,6 +92,11 @@ test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
   },
 );
 
+test('every foot of a panel has a loader', () => {
+  const feet = PANELS.filter(({ foot }) => foot !== undefined).map(({ name }) => `${name}/foot`);
+  expect(Object.keys(PANEL_LOADERS).filter((id) => id.endsWith('/foot'))).toEqual(feet);
+});
+
 test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
   'the figure %s draws the first scene of its lesson within the stage of a phone',
   async (name, figure) => {
@@ -101,7 +110,7 @@ test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
     const shot = film.shot(film.paced.total);
     const show = new Set(lesson.lesson[0]?.scene?.show);
     const size = { width: 390, height: 556 };
-    const { default: Drawn } = await figure.load();
+    const { default: Drawn } = await FIGURE_LOADERS[name]();
     await draw(
       on,
       size,

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { vigilAt } from '../../src/components/controllers/views/vigil';
 import { stripLayout } from '../../src/components/kubelet/page/heartbeatsLayout';
 import { texts } from '../../src/components/kubelet/page/heartbeatsTexts';
-import { heartbeats } from '../../src/components/kubelet/page/panels';
 import { Runs } from '../../src/player/runs';
+import { figureOf } from '../../src/scenario/figures';
 import { readDocument } from '../../src/scenario/read';
 import { web } from '../support/kubeCluster';
 import { partsFor } from '../support/parts';
@@ -30,7 +30,13 @@ function stripOf(count: number, timeline: readonly object[], objects: readonly o
     const at = seconds * 1e6;
     const step = history.stepAt(at);
     const view = vigilAt({ history, at, step, world: history.worldAt(step) }, chosen);
-    const { marks } = stripLayout(view, at, new Set(heartbeats.layers), texts.en, PAPER);
+    const { marks } = stripLayout(
+      view,
+      at,
+      new Set(figureOf('heartbeats')?.layers),
+      texts.en,
+      PAPER,
+    );
     expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
     const words = marks.flatMap((one) => one.words ?? []).map(({ text }) => text);
     return { marks, words: words.join(' '), node: view.zones[0]?.nodes[0] };

@@ -6,13 +6,13 @@ import { type Finding, finding } from '../../scenario/findings';
 import type { Bilingual, Question, Scenario } from '../../scenario/types';
 import { AskError, parseGoal } from '../../search/grammar';
 import { changeView, createOrreryStore, type State } from '../../store/store';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
+import { doubtsOfDocument, doubtsOfRun } from '../notices/runDoubts';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { linkOf } from '../sharing/address';
 import { resolve } from '../sharing/resolve';
-import { doubtsOfDocument, doubtsOfRun } from '../shell/runDoubts';
 
 /** A draft's lesson in a store and a session of its own: the page around it keeps its address and its keys. */
 

@@ -1,10 +1,10 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { changeView } from '../../store/store';
+import { Modal } from '../../ui/Modal';
 import { useOrrery } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 import { QrScreen } from '../sharing/QrCode';
-import { Modal } from '../shell/Modal';
 import { brokerUrl, type Lead, pageWith, type Room } from './audience';
 import { useClassWords } from './classTexts';
 

@@ -1,7 +1,7 @@
 import './speaker.css';
 import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { figureOf } from '../../components/panels';
+import { figureOf } from '../../scenario/figures';
 import { changeView } from '../../store/store';
 import { chooseVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';

@@ -1,8 +1,9 @@
 import { useCallback, useMemo } from 'react';
-import type { Panel, Size } from '../../components/panel';
+import type { Panel, Size } from '../../scenario/panel';
 import { isPlaying } from '../../store/playback';
 import { stagedPanels } from '../../store/shownPanels';
 import { hasScenes } from '../../store/steps';
+import { type LessonCommand, lessonCommandFor, useKeyboard } from '../../ui/keymap';
 import { part } from '../../ui/later';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -10,7 +11,6 @@ import { useSize } from '../../ui/size';
 import { texts } from '../lesson/lessonTexts';
 import { ArticleNarration } from '../lesson/Narration';
 import { backToLesson } from '../playback/depth';
-import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { Arranged } from '../stage/Panels';
 import { useEmbedWords } from './embedTexts';
 import { type Framed, fitInto } from './fitting';

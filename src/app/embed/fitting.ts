@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Size } from '../../components/panel';
+import type { Size } from '../../scenario/panel';
 
 /** How a picture gets into a frame of any size: it is laid out in the room that it needs, and drawn smaller as a whole. */
 

@@ -1,12 +1,15 @@
 import type { ComponentType } from 'react';
-import type { Figure, FigureProps, Size } from '../../components/panel';
-import { figureOf } from '../../components/panels';
 import { Film, type Shot } from '../../player/paced';
 import type { QuestionAnswer } from '../../player/types';
+import type { Figure, FigureName } from '../../scenario/figures';
+import { figureOf } from '../../scenario/figures';
+import type { Size } from '../../scenario/panel';
 import type { Scenario } from '../../scenario/types';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { chooseFrom, type Facts, plainText, renderNarration } from '../../ui/narration';
 import type { Orrery } from '../../ui/orrery';
+import type { FigureProps } from '../../ui/viewProps';
+import { FIGURE_LOADERS } from '../../views/figureLoaders';
 import { sharesOf } from '../lesson/room';
 import { leadOf } from '../lesson/screening';
 import { type Answerable, placeOf, questionOf } from '../lesson/segments';
@@ -18,7 +21,7 @@ import { openStudio, type Reel, SLIDE } from './studio';
 export interface Script {
   readonly scenario: Scenario;
   readonly lang: Lang;
-  readonly figure: Figure;
+  readonly figure: Figure<FigureName>;
   readonly Drawn: ComponentType<FigureProps>;
   readonly steps: readonly Step[];
   /** '' = it has no closing. */
@@ -81,7 +84,7 @@ export async function scriptOf({ store, session }: Orrery, lang: Lang): Promise<
     lang,
     figure,
     steps: await Promise.all(steps),
-    Drawn: (await figure.load()).default,
+    Drawn: (await FIGURE_LOADERS[figure.name]()).default,
     takeaway: said(scenario.closing?.takeaway[lang] ?? '', run.lesson.closing ?? {}),
   };
 }

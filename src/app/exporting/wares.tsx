@@ -1,7 +1,8 @@
-import { panelOf } from '../../components/panels';
-import type { Lang } from '../../store/view';
+import { panelOf } from '../../scenario/panels';
+import type { Lang } from '../../i18n/text';
 import { later } from '../../ui/later';
 import type { Orrery } from '../../ui/orrery';
+import { NUMBERS_LOADERS } from '../../views/figureLoaders';
 import { watchingIn } from '../lesson/watching';
 import { sharedLink } from '../sharing/sharedLink';
 import { fileOf, handoutOf, print } from './handout';
@@ -77,7 +78,7 @@ export function lessonWares(
     const { figure, steps, scenario } = await script();
     const instant = steps[step]?.film?.shot(millis());
     const show = new Set(scenario.lesson[step]?.scene?.show);
-    const table = instant && (await figure.numbers?.())?.({ instant, show, lang });
+    const table = instant && (await NUMBERS_LOADERS[figure.name]?.())?.({ instant, show, lang });
     return table ? [table.columns, ...table.rows] : [];
   }
   return [

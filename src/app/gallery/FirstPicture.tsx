@@ -2,8 +2,6 @@ import './firstPicture.css';
 import '../../components/figures.css';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { isFinished } from '../../store/done';
-import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { linkOfLesson } from './lessonPath';
 import {
   type CatalogueEntry,
   type MiniLayout,
@@ -12,7 +10,9 @@ import {
   PICTURE_ROOMS,
   type Picture,
   type PictureRoom,
-} from './library';
+} from '../../store/services/library';
+import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { linkOfLesson } from './lessonPath';
 import { useHomeSay } from './texts';
 
 /** The page's one filled button: into the lesson, at the step where it was left. */

@@ -1,4 +1,4 @@
-import { useLicences } from '../shell/useLicences';
+import { useLicences } from '../licences/useLicences';
 import '../../ui/styles/acting.css';
 import { useState } from 'react';
 import { FIND } from '../../store/place';

@@ -1,6 +1,6 @@
+import type { CatalogueEntry } from '../../store/services/library';
 import { useOrreryState } from '../../ui/orrery';
 import { chapters as note } from './claims';
-import type { CatalogueEntry } from './library';
 import type { ShownChapter } from './shownChapters';
 import { useHomeSay } from './texts';
 

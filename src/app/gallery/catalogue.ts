@@ -1,5 +1,5 @@
 import type { Scenario } from '../../scenario/types';
-import type { CatalogueEntry, Picture } from './library';
+import type { CatalogueEntry, Picture } from '../../store/services/library';
 
 /** One entry for each file of public/scenarios and public/examples, made while building. Fetched by whatever shows a list. */
 

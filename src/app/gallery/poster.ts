@@ -1,15 +1,21 @@
 import type { Parts } from '../../components/contract';
-import { appearanceOf } from '../../components/etcd/memberWords';
+import { appearanceOf } from '../../components/etcd/page/memberWords';
 import type { LogCell, MemberView } from '../../components/etcd/types';
 import type { LabNodeView, LaneView } from '../../components/laboratory/laneView';
-import type { ViewObject } from '../../components/list';
+import type { ViewObject } from '../../components/viewObject';
 import type { NetworkView } from '../../components/network/types';
 import { observe } from '../../components/observe';
 import { History } from '../../player/history';
 import { resolveMoment } from '../../player/lesson';
 import type { Bilingual, Scenario } from '../../scenario/types';
-import type { CatalogueEntry, MiniCell, MiniLayout, MiniMember, Point } from './library';
-import { miniSize } from './library';
+import type {
+  CatalogueEntry,
+  MiniCell,
+  MiniLayout,
+  MiniMember,
+  Point,
+} from '../../store/services/library';
+import { miniSize } from '../../store/services/library';
 
 /** Events between two looks whether the poster's moment has come. */
 const SLICE = 2_000;

@@ -1,6 +1,6 @@
 import { type Done, isFinished } from '../../store/done';
+import type { CatalogueEntry } from '../../store/services/library';
 import { type Chapter, type Lesson, lessonsOf, PATH } from './lessonPath';
-import type { CatalogueEntry } from './library';
 
 /** A chapter as home shows it: with what its lessons say of themselves, numbered among those that have some. */
 export interface ShownChapter extends Pick<Chapter, 'name' | 'promise'> {

@@ -1,12 +1,12 @@
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { kindOf } from '../../components/machines';
-import { CARDS } from '../../components/panels';
 import { memberOf } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import { useCardSay } from '../../ui/cardWords';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { CARDS } from '../../views/cardLoaders';
 
 // Fetched with the first thing of its kind.
 const cards = new Map(Object.entries(CARDS).map(([kind, load]) => [kind, part(load)]));

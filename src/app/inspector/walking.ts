@@ -1,7 +1,7 @@
 import type { ChainView } from '../../components/contract';
 import { eventById } from '../../store/selectors';
+import type { Session } from '../../store/services/session';
 import { horizonOf, type State, type Store, select } from '../../store/store';
-import type { Session } from '../playback/session';
 
 /** Where one came from, so that `]` leads back the way that `[` came. */
 let trail: number[] = [];

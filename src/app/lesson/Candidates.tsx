@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
-import type { Size } from '../../components/panel';
+import type { Size } from '../../scenario/panel';
 import { membersOf } from '../../store/selectors';
 import { useOrreryState } from '../../ui/orrery';
 import type { Rect } from './hanging';

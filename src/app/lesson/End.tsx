@@ -1,11 +1,11 @@
 import './end.css';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { Size } from '../../components/panel';
+import type { Size } from '../../scenario/panel';
+import type { CatalogueEntry } from '../../store/services/library';
 import { renderNarration } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
 import { Struck } from '../../ui/Struck';
 import { claimOf } from '../gallery/claims';
-import type { CatalogueEntry } from '../gallery/library';
 import { AskButton } from './AskButton';
 import { texts } from './lessonTexts';
 import { type Shares, variantOf } from './room';

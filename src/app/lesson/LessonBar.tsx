@@ -47,7 +47,7 @@ export function LessonBar() {
 
 // Fetched when it is opened for the first time.
 const Source = part(() => import('./Source'));
-const Doubts = part(() => import('../shell/Doubts'));
+const Doubts = part(() => import('../notices/Doubts'));
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
 

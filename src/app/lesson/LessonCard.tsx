@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
 import type { Values } from '../../components/explanation';
-import type { Size } from '../../components/panel';
 import type { Queries } from '../../player/types';
+import type { Size } from '../../scenario/panel';
 import { obstacleToActing } from '../../store/acting';
 import { askedOf, clientOf, membersOf } from '../../store/selectors';
 import { select } from '../../store/store';

@@ -1,18 +1,18 @@
 import { useLayoutEffect, useState } from 'react';
-import type { NumbersOf } from '../../components/panel';
-import { figureOf } from '../../components/panels';
 import { select } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { TableHead } from '../../ui/TableHead';
+import type { NumbersOf } from '../../ui/viewProps';
+import { NUMBERS_LOADERS } from '../../views/figureLoaders';
 import { texts } from './lessonTexts';
 import { useAsked, useScreen, useWatching } from './watching';
 
 /** The numbers behind the picture, where it has any, for whoever unfolds them. They would answer an open question. */
 export function Numbers() {
-  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
+  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
   const step = useScreen((screen) => screen.step);
-  const load = figureOf(figure)?.numbers;
+  const load = figure === null ? undefined : NUMBERS_LOADERS[figure];
   const asked = useAsked();
   const isAsking = asked !== null && asked.state !== 'answered';
   if (load === undefined || isAsking || step < 0 || step >= steps) return null;

@@ -1,17 +1,19 @@
 import { type ComponentType, useCallback, useMemo } from 'react';
-import type { FigureProps, Size } from '../../components/panel';
-import { FIGURES, type FigureName } from '../../components/panels';
+import { FIGURES, type FigureName } from '../../scenario/figures';
+import type { Size } from '../../scenario/panel';
 import { nameOfSelection, selectionOfName } from '../../store/selection';
 import { select } from '../../store/store';
 import { part } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
+import type { FigureProps } from '../../ui/viewProps';
+import { FIGURE_LOADERS } from '../../views/figureLoaders';
 import type { Still } from './End';
 import { type Shares, variantOf } from './room';
 import { useAsked, useScreen } from './watching';
 
-const CODE = Object.fromEntries(FIGURES.map(({ name, load }) => [name, part(load)])) as Readonly<
-  Record<FigureName, ComponentType<FigureProps>>
->;
+const CODE = Object.fromEntries(
+  FIGURES.map(({ name }) => [name, part(FIGURE_LOADERS[name])]),
+) as Readonly<Record<FigureName, ComponentType<FigureProps>>>;
 
 const NO_LAYERS: readonly string[] = [];
 const NO_TITLES: FigureProps['titles'] = {};

@@ -2,11 +2,11 @@ import './question.css';
 import { useState } from 'react';
 import type { ChoiceOption } from '../../scenario/types';
 import type { Guess } from '../../store/guesses';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
+import { lessonCommandFor, useKeyboard } from '../../ui/keymap';
 import { part } from '../../ui/later';
 import { type Facts, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { type Asked, guessAt, skipAt, texts, useQuestions } from './questions';
 import { Sentence, Sentences } from './Sentence';
 

@@ -2,10 +2,10 @@ import './source.css';
 import { useCallback, useEffect, useState } from 'react';
 import { withActions } from '../../scenario/savedFile';
 import { texts as laterTexts } from '../../ui/later';
+import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 import { texts as sharingTexts } from '../sharing/texts';
-import { Modal } from '../shell/Modal';
 import { texts } from './lessonTexts';
 
 /** The document that the lesson is made of, to read and to take away: whoever wants another lesson begins with one. */

@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
+import { MarkTables } from '../../ui/MarkTables';
 import { useOrreryState } from '../../ui/orrery';
+import { useOutlines } from '../../ui/outlines';
 import { SLIDE } from '../../ui/size';
-import { MarkTables } from '../shell/MarkTables';
-import { useOutlines } from '../shell/outlines';
 import { useAsked, useScreen, useWatching } from './watching';
 
 /** Milliseconds for which the stage has to stand still: options, verdict and figure come one after the other. */

@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
-import type { Size } from '../../components/panel';
+import type { Size } from '../../scenario/panel';
 import { rectOf } from '../../ui/size';
 import type { Rect } from './hanging';
 import { thingAt } from './Options';

@@ -1,7 +1,7 @@
 import './whatIf.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { figureOf } from '../../components/panels';
 import type { Queries } from '../../player/types';
+import { figureOf } from '../../scenario/figures';
 import type { Bilingual, Closing } from '../../scenario/types';
 import { plainText, printDuration, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';

@@ -1,4 +1,4 @@
-import type { Size } from '../../components/panel';
+import type { Size } from '../../scenario/panel';
 import type { Shares } from './room';
 
 /** Where the options of a question stand, and the lines that lead to them from what will answer. */

@@ -1,8 +1,8 @@
 import { type RefObject, useCallback } from 'react';
 import { changeView, type Store } from '../../store/store';
 import { otherLang } from '../../store/view';
+import { type LessonCommand, lessonCommandFor, useKeyboard } from '../../ui/keymap';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { type LessonCommand, lessonCommandFor, useKeyboard } from '../shell/keymap';
 import { useWatching } from './watching';
 
 /** Without a `stage` there is nothing to answer or to unfold. */

@@ -1,4 +1,6 @@
-import type { Figure, FigureProps, Size, Variant } from '../../components/panel';
+import type { Figure } from '../../scenario/figures';
+import type { Size, Variant } from '../../scenario/panel';
+import type { FigureProps } from '../../ui/viewProps';
 
 /**
  * How the stage is shared, all through a lesson: the things stand in the `room`; what is asked and said about them, in

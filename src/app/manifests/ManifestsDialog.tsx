@@ -4,10 +4,10 @@ import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
 import type { ManifestsWish } from '../../store/view';
 import { useAnswer, useMoment } from '../../ui/asking';
+import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
-import { Modal } from '../shell/Modal';
 import { texts } from './manifestTexts';
 import { ApplyBench, EditBench } from './Workbench';
 

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { Runnable } from '../../components/scheduler/pending/dumpScenario';
+import type { Runnable } from '../../explain/pending/dumpScenario';
 import { formatLink } from '../../link/link';
 import { later } from '../../ui/later';
-import { Modal } from '../shell/Modal';
+import { Modal } from '../../ui/Modal';
 import { useDesk } from './desk';
 import { FileButton } from './deskParts';
 import type { Summary } from './dumpThread';

@@ -1,13 +1,13 @@
 import '../gallery/home.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
-import { EXAMPLE_LINE, exampleDump } from '../../components/scheduler/pending/exampleDump';
-import { SHORT_DUMP, sayDiagnosis, sayLine } from '../../components/scheduler/pending/pendingWords';
+import { EXAMPLE_LINE, exampleDump } from '../../explain/pending/exampleDump';
+import { SHORT_DUMP, sayDiagnosis, sayLine } from '../../explain/pending/pendingWords';
 import { PENDING } from '../../store/place';
 import { changeView } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { BarEnd } from '../gallery/HomeBar';
-import { Notice } from '../shell/Notice';
+import { Notice } from '../notices/Notice';
 import { DumpFoot } from './DumpFoot';
 import { DumpView } from './DumpView';
 import { useDesk } from './desk';

@@ -1,7 +1,7 @@
 /** Acting on the run: forks, undo and redo, several branches, and two of them side by side. */
-import type { Action } from '../../components/list';
-import type { Deed } from '../../components/verb';
-import type { BreakSpec, Player } from '../../player/types';
+
+import type { Action } from '../../actions/registry';
+import type { Player } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
 import { obstacleToActing } from '../../store/acting';
 import { type Beside, besideOf } from '../../store/beside';
@@ -21,31 +21,8 @@ import type { Instant } from '../../store/frame';
 import { openQuestion } from '../../store/guesses';
 import { isSameBreak } from '../../store/marks';
 import { isPlaying } from '../../store/playback';
+import type { Branching } from '../../store/services/session';
 import { isTold, ownDeeds, type Store } from '../../store/store';
-
-export interface Branching {
-  /**
-   * Does something now, at the instant on screen; nothing where `obstacleToActing` names an obstacle. `carriesOn`: what has
-   * been seen beyond it is no future to be kept.
-   */
-  act(actions: readonly (Action | Deed)[], carriesOn?: boolean): Promise<void>;
-  /** Does something at the beginning of the run and stays at the instant on screen. */
-  actAtStart(actions: readonly Action[]): Promise<void>;
-  undo(): Promise<void>;
-  redo(): Promise<void>;
-  switchBranch(name: string): Promise<void>;
-  /** Back to the run itself, where the viewer left it. The branch stays. */
-  leaveOwnRun(): Promise<void>;
-  dropBranch(name: string): Promise<void>;
-  renameBranch(name: string, label: string): void;
-  /** Shows a branch beside the one on the stage; null = only one. */
-  compareWith(name: string | null): Promise<void>;
-  /** Brings the branch beside to the instant on screen. */
-  followBeside(): Promise<void>;
-  toggleBreak(spec: BreakSpec): Promise<void>;
-  /** Resolves when nothing is being done to the run any more. */
-  done(): Promise<void>;
-}
 
 interface Parts {
   readonly store: Store;

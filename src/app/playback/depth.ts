@@ -1,7 +1,7 @@
-import { PANELS } from '../../components/panels';
+import { PANELS } from '../../scenario/panels';
+import type { Session } from '../../store/services/session';
 import { hasScenes, lessonStepAt } from '../../store/steps';
 import type { Store } from '../../store/store';
-import type { Session } from './session';
 
 /** Lesson and Explore are one run at one instant, looked at from two distances. */
 

@@ -1,17 +1,12 @@
 import type { Player, SeekTarget } from '../../player/types';
 import { selectionOfName } from '../../store/selection';
+import type { LessonSteps } from '../../store/services/session';
 import type { Run } from '../../store/shownRun';
 import { lessonStepAt, nextStop, previousStop, stopOf } from '../../store/steps';
 import { horizonOf, ownDeeds, type State, type Store, select } from '../../store/store';
 import { skipQuestion } from './branching';
 
 /** Going through a lesson: forwards by playing to the next stop, everywhere else by a jump. */
-
-export interface LessonSteps {
-  nextLessonStep(): void;
-  previousLessonStep(): void;
-  goToLessonStep(index: number): void;
-}
 
 interface Parts {
   readonly store: Store;

@@ -1,13 +1,13 @@
 import { nextRate } from '../../player/pace';
 import { branchToCompare } from '../../store/branches';
 import { toggleBookmark } from '../../store/marks';
+import type { Session } from '../../store/services/session';
 import { changeView, type Store, select } from '../../store/store';
 import { togglePresenting, type View } from '../../store/view';
+import type { Command } from '../../ui/keymap';
 import { walkToCause, walkToEffect } from '../inspector/walking';
-import type { Command } from '../shell/keymap';
 import { backToLesson } from './depth';
 import { isFound, toLessonBefore } from './lessonSteps';
-import type { Session } from './session';
 
 /** What each command does. The keyboard speaks in commands; buttons call the same functions. */
 

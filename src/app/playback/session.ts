@@ -1,12 +1,12 @@
 /** One viewer and one run: opens it, plays it, seeks in it, and keeps the store up to date. */
+
 import type { Move, Player, RunView, SeekTarget } from '../../player/types';
-import type { RunInput, UserAction } from '../../scenario/types';
+import type { RunInput } from '../../scenario/types';
 import { branchesOf, currentBranch, type Forest, original } from '../../store/branches';
 import { applyFrame, applyGrowth, emptyInstant } from '../../store/frame';
 import { unanswered } from '../../store/guesses';
-import type { Bookmark } from '../../store/marks';
 import { isPlaying, nextPlayback } from '../../store/playback';
-import type { Selection } from '../../store/selection';
+import type { Opening, Session } from '../../store/services/session';
 import { noTimeline } from '../../store/shownRun';
 import {
   emptyStage,
@@ -17,57 +17,11 @@ import {
   tellPlayback,
 } from '../../store/store';
 import { aheadOf } from './ahead';
-import { type Branching, createBranching } from './branching';
+import { createBranching } from './branching';
 import { type Courier, createCourier } from './courier';
 import type { FrameClock } from './drawingLoop';
-import { createLessonSteps, type LessonSteps } from './lessonSteps';
+import { createLessonSteps } from './lessonSteps';
 import { createPlaying } from './playing';
-
-export interface Session extends LessonSteps, Branching {
-  open(opening: Opening): Promise<void>;
-  /** The same run anew after it broke, at the moment last shown. */
-  restore(): Promise<void>;
-  play(): void;
-  /** Plays up to a time, or jumps there where motion is reduced. */
-  playTo(at: number): void;
-  pause(): void;
-  toggle(): void;
-  seek(target: SeekTarget): void;
-  /** A seek by hand that stops playing: whoever steps wants to look. */
-  step(target: SeekTarget): void;
-  /** Gives up a seek that waits for the run to be computed so far. */
-  cancelSeek(): void;
-  scrubStart(): void;
-  scrubEnd(): void;
-  /** The run on the stage goes on elsewhere: what has been done to it since, and how far it has come. */
-  follow(done: readonly UserAction[], now: number): void;
-  readonly query: Player['query'];
-  /** Resolves when no frame is on its way. */
-  settled(): Promise<void>;
-  /** Resolves when the run has been computed to its end. */
-  computed(): Promise<void>;
-  close(): void;
-}
-
-export interface Opening {
-  /** The one that is drawn; absent = the selection says it. */
-  readonly workload?: string | undefined;
-  readonly input: RunInput;
-  readonly forest: Forest;
-  readonly bookmarks: readonly Bookmark[];
-  /** Letter of the branch beside the one on the stage. */
-  readonly beside: string | null;
-  /** What the link says that the moment looks like; null = it says nothing. */
-  readonly proof: Proof | null;
-  readonly moment: SeekTarget;
-  readonly selection: Selection;
-}
-
-export interface Proof {
-  readonly fingerprint: string;
-  readonly engine: string;
-  readonly way: string;
-}
 
 interface SessionParts {
   readonly store: Store;

@@ -6,10 +6,11 @@ import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
 import { BUILDER, PENDING } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
-import type { Incoming, Lang } from '../../store/view';
+import type { Incoming } from '../../store/view';
+import type { Lang } from '../../i18n/text';
+import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { isManifests, SCENARIO } from '../manifests/documents';
-import { Modal } from '../shell/Modal';
 
 /** A stranger's file: opened when it is right, else shown with what is wrong, where it can be put right. */
 export default function OpenDialog({ incoming }: { readonly incoming: Incoming }) {

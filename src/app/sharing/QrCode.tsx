@@ -1,10 +1,10 @@
 import './qrCode.css';
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { encode } from 'uqr';
+import { anywhereCommandFor, lessonCommandFor } from '../../ui/keymap';
+import { Modal } from '../../ui/Modal';
 import { printNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { anywhereCommandFor, lessonCommandFor } from '../shell/keymap';
-import { Modal } from '../shell/Modal';
 import { isLocal, QR_MAX } from './sharedLink';
 import { texts } from './texts';
 

@@ -4,11 +4,11 @@ import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
 import { escaped } from '../../ui/escaped';
 import { part } from '../../ui/later';
+import { Modal } from '../../ui/Modal';
 import { printNumber, printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { save } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
-import { Modal } from '../shell/Modal';
 import { QrCode } from './QrCode';
 import { fileOfRun, fork } from './runAsFile';
 import {

@@ -6,12 +6,13 @@ import type { Mismatch } from '../../store/place';
 import { nextPlayback } from '../../store/playback';
 import { nameOfSelection } from '../../store/selection';
 import { workloadOf } from '../../store/selectors';
+import type { Address, Besides } from '../../store/services/address';
+import type { Library } from '../../store/services/library';
+import type { Proof, Session } from '../../store/services/session';
 import { shownPanels } from '../../store/shownPanels';
 import { type State, type Store, select } from '../../store/store';
-import { nothingOpen, type View } from '../../store/view';
-import type { Library } from '../gallery/library';
+import { nothingOpen } from '../../store/view';
 import { numbersOf } from '../lesson/segments';
-import type { Proof, Session } from '../playback/session';
 import type { LiveRun } from './liveRun';
 import { type Resolution, resolve, writePanels } from './resolve';
 
@@ -19,35 +20,6 @@ import { type Resolution, resolve, writePanels } from './resolve';
  * The address bar and the page, kept in step. Reading: every change of the fragment. Writing: what is
  * paused, after a moment of quiet; nothing while the run plays.
  */
-
-export interface Address {
-  /** Opens what the address bar says and follows it from then on. */
-  start(): () => void;
-  /** Resolves when what the address bar says has been opened. */
-  arrived(): Promise<void>;
-  /** Opens a fragment that somebody else has chosen, in place of this entry of the history. */
-  open(hash: string, besides: Besides): Promise<void>;
-  /** The same scenario with another seed, as a new entry of the history. */
-  reseed(seed: number): void;
-  /** The link of what is on the stage now, with its proof. A run that plays is paused for it. */
-  linkOfMoment(): Promise<Link>;
-  /** A link as a whole address. */
-  urlOf(link: Link): Promise<string>;
-  /** Remembers this moment as an entry of its own: Back returns to it. */
-  keepMoment(): void;
-  /** Whether it says what is on the stage. */
-  isWritten(): boolean;
-  dismissNotice(): void;
-  /** Opens the address once more, after something in it could not be fetched; whether it worked. */
-  followAgain(): Promise<boolean>;
-}
-
-/** What a link does not say. */
-interface Besides {
-  readonly view?: Partial<View>;
-  /** The lesson's step from which Explore was entered. */
-  readonly cameFrom?: number | undefined;
-}
 
 /** The parts of `window` that are used. */
 interface Bar {

@@ -1,7 +1,8 @@
 import { formatLink } from '../../link/link';
 import { type Guesses, readGuesses } from '../../store/guesses';
+import type { Address } from '../../store/services/address';
 import { changeView, type Store } from '../../store/store';
-import { type Address, linkOf } from './address';
+import { linkOf } from './address';
 
 /** A new page that continues the old one: the same instant, branches and answers. */
 

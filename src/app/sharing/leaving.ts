@@ -1,6 +1,7 @@
 import { formatLink } from '../../link/link';
+import type { Address } from '../../store/services/address';
 import type { State, Store } from '../../store/store';
-import { type Address, linkOf } from './address';
+import { linkOf } from './address';
 import { LEFT, type Left } from './comeBack';
 
 /**

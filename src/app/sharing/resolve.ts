@@ -1,16 +1,16 @@
-import { PANELS, type PanelName, panelOf } from '../../components/panels';
 import { nearest } from '../../components/suggest';
 import type { LinkProblem, LinkView, ParsedLink } from '../../link/link';
 import type { UnpackedBranch } from '../../scenario/packedBranches';
+import { PANELS, type PanelName, panelOf } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
 import { currentBranch, openingForest, original } from '../../store/branches';
 import type { Clamp, Notice, NoticedProblem, Place, StageRoute } from '../../store/place';
 import { selectionOfName } from '../../store/selection';
+import type { CatalogueEntry, Library } from '../../store/services/library';
+import type { Opening } from '../../store/services/session';
 import { hasScenes } from '../../store/steps';
 import type { View } from '../../store/view';
 import { later } from '../../ui/later';
-import type { CatalogueEntry, Library } from '../gallery/library';
-import type { Opening } from '../playback/session';
 import { clamp } from './clamps';
 import type { LiveRun } from './liveRun';
 

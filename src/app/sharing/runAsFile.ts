@@ -2,10 +2,10 @@ import { writtenDuration } from '../../components/values';
 import { endOf } from '../../scenario/runEnd';
 import type { RunInput } from '../../scenario/types';
 import { BUILDER } from '../../store/place';
+import type { Library } from '../../store/services/library';
 import { changeView, type Store } from '../../store/store';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { later } from '../../ui/later';
-import type { Library } from '../gallery/library';
 import { texts } from './texts';
 
 const writer = later(() => import('../../scenario/savedFile'));

@@ -5,11 +5,11 @@ import { isPlaying } from '../../store/playback';
 import { lessonStepAt } from '../../store/steps';
 import { isTold, type State } from '../../store/store';
 import { type Say, useSay } from '../../ui/i18n';
+import { MarkTables } from '../../ui/MarkTables';
 import { printTime } from '../../ui/narration';
 import { useOrrery } from '../../ui/orrery';
+import { useOutlines } from '../../ui/outlines';
 import { placeOf } from '../lesson/segments';
-import { MarkTables } from './MarkTables';
-import { useOutlines } from './outlines';
 
 const quietMillis = 2000;
 

@@ -1,7 +1,8 @@
-import './notices.css';
+import '../notices/notices.css';
 import { Component, type ReactNode, useContext } from 'react';
-import { changeView, type State } from '../../store/store';
+import { changeView } from '../../store/store';
 import { nothingOpen } from '../../store/view';
+import { report } from '../../ui/crashReport';
 import { useSay } from '../../ui/i18n';
 import { Reload } from '../../ui/later';
 import { printTime } from '../../ui/narration';
@@ -104,28 +105,5 @@ function CrashPage(props: {
         </button>
       </p>
     </main>
-  );
-}
-
-/** What somebody needs to see the same failure: the link says everything about the run. */
-export function report(
-  what: { message: string; cause: string; stack?: string },
-  state: State | null,
-): string {
-  return JSON.stringify(
-    {
-      product: 'Orrery',
-      ...what,
-      address: globalThis.location?.href ?? '',
-      at: state?.instant.at ?? null,
-      step: state?.instant.step ?? null,
-      event: state?.instant.event ?? null,
-      seed: state?.run?.input.seed ?? null,
-      scenario: state?.run?.input.scenario.id ?? null,
-      actions: state?.run?.input.actions ?? [],
-      browser: globalThis.navigator?.userAgent ?? '',
-    },
-    null,
-    2,
   );
 }

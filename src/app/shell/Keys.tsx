@@ -1,11 +1,11 @@
 import './keys.css';
 import { changeView } from '../../store/store';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
+import { groupedRows, isPrinting, type KeyGroup } from '../../ui/keyCaps';
+import { everywhereRows, type KeyRow, type KeyText, lessonRows } from '../../ui/keymap';
+import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { groupedRows, isPrinting, type KeyGroup } from './keyCaps';
-import { everywhereRows, type KeyRow, type KeyText, lessonRows } from './keymap';
-import { Modal } from './Modal';
-import { useLicences } from './useLicences';
+import { useLicences } from '../licences/useLicences';
 
 /** The list of keys, printed from the map that the keyboard obeys. */
 export default function KeysDialog() {

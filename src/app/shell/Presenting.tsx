@@ -2,9 +2,9 @@ import './presenting.css';
 import { useCallback, useEffect } from 'react';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
+import { type Finder, lessonCommandFor, useKeyboard } from '../../ui/keymap';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { kept } from '../classroom/tabMemory';
-import { type Finder, lessonCommandFor, useKeyboard } from './keymap';
 
 /** Milliseconds that the pointer rests before it and the buttons go. */
 const IDLE = 2_000;

@@ -2,9 +2,9 @@ import type { ChainView } from '../../components/contract';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import { nameOfSelection } from '../../store/selection';
+import type { Address } from '../../store/services/address';
+import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
-import type { Session } from '../playback/session';
-import type { Address } from '../sharing/address';
 
 /** `window.orrery`: what tests, and the curious, may ask of the page. Stable; see README.md. */
 

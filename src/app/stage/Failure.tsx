@@ -1,8 +1,8 @@
+import { report } from '../../ui/crashReport';
 import { useSay } from '../../ui/i18n';
 import { printTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
-import { report } from '../shell/Crash';
 
 /**
  * The run broke. The last good frame stays on the stage; here is what happened and what can be done.

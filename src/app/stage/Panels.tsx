@@ -10,15 +10,17 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { Panel, PanelProps, Part, Side, Size } from '../../components/panel';
-import { PANELS } from '../../components/panels';
+import type { Panel, Part, Size } from '../../scenario/panel';
+import { PANELS } from '../../scenario/panels';
 import { stagedPanels } from '../../store/shownPanels';
 import { turnOf } from '../../store/turns';
 import { useArrival } from '../../ui/later';
 import { InTurn, useOrreryState } from '../../ui/orrery';
 import { type Layout, variantOf } from '../../ui/pageLayout';
-import { fetchPanelCode, panelCode } from '../../ui/panelCode';
 import { useSize } from '../../ui/size';
+import type { PanelProps, Side } from '../../ui/viewProps';
+import { fetchPanelCode, panelCode } from '../../views/panelCode';
+import { PANEL_LOADERS, type PanelLoader, type PanelLoaders } from '../../views/panelLoaders';
 import { arrange, type Item, type Slot } from './arrange';
 import { StageTools } from './StageTools';
 
@@ -56,12 +58,13 @@ interface ArrangedProps {
   /** What stands among the panels, behind the last one that is not scrolled. */
   readonly tools?: ReactNode;
   readonly panels?: readonly Panel[];
+  readonly loaders?: PanelLoaders;
 }
 
 /** The panels of one branch, each in its place. */
 export function Arranged(props: ArrangedProps) {
   const { layout, instant, side = 'own', isHalf = false, differing = NOTHING } = props;
-  const { tools = null, panels = PANELS } = props;
+  const { tools = null, panels = PANELS, loaders = PANEL_LOADERS } = props;
   const [ref, size] = useSize<HTMLDivElement>();
   const variant = props.isSmall === true ? 'study' : variantOf(layout);
   const names = useOrreryState((state) =>
@@ -70,7 +73,7 @@ export function Arranged(props: ArrangedProps) {
       .join(' '),
   );
   const [front, setFront] = useFront(names, props.tab);
-  const parts = useMemo(() => partsOf(panels, names.split(' ')), [panels, names]);
+  const parts = useMemo(() => partsOf(panels, names.split(' '), loaders), [panels, names, loaders]);
   const items = [...parts.values()].map((part) => itemOf(part, instant.objects, variant));
   const slots =
     size === null ? [] : arrange(items, { ...size, variant: variantOf(layout), isHalf });
@@ -202,18 +205,30 @@ interface StagedPart extends Part {
   readonly half: Size | null;
   readonly isLong: boolean;
   readonly most?: number;
+  readonly load: PanelLoader;
 }
 
-function partsOf(panels: readonly Panel[], names: readonly string[]): Map<string, StagedPart> {
+function partsOf(
+  panels: readonly Panel[],
+  names: readonly string[],
+  loaders: PanelLoaders,
+): Map<string, StagedPart> {
   const staged = names.flatMap((name) => panels.filter((panel) => panel.name === name));
   const parts = staged.flatMap((panel): StagedPart[] => {
     const { name, foot, isLong = false } = panel;
-    const own = { ...panel, id: name, isFoot: false, isLong };
+    const own = { ...panel, id: name, isFoot: false, isLong, load: getLoader(loaders, name) };
     if (foot === undefined) return [own];
     const below = { name, isFoot: true, area: 'below', half: null, isLong: false } as const;
-    return [own, { ...foot, ...below, id: `${name}/foot` }];
+    const id = `${name}/foot`;
+    return [own, { ...foot, ...below, id, load: getLoader(loaders, id) }];
   });
   return new Map(parts.map((part) => [part.id, part]));
+}
+
+function getLoader(loaders: PanelLoaders, id: string): PanelLoader {
+  const load = loaders[id];
+  if (load === undefined) throw new Error(`the panel part ${id} has no loader`);
+  return load;
 }
 
 function itemOf(
@@ -246,8 +261,8 @@ interface ShownProps extends PanelProps {
 
 /** What is there is shown at once; what is not holds up its own place only. */
 const Shown = memo(function Shown({ part, ...told }: ShownProps) {
-  const Code = panelCode(part);
-  const fetchIt = useCallback(() => fetchPanelCode(part), [part]);
+  const Code = panelCode(part.load);
+  const fetchIt = useCallback(() => fetchPanelCode(part.load), [part]);
   const failure = useArrival(Code !== null, fetchIt);
   if (failure !== null) throw failure;
   return Code && <Code {...told} />;

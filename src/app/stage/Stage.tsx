@@ -8,7 +8,7 @@ import { InTurn, useOrreryState } from '../../ui/orrery';
 import { hasInspectorColumn, type Layout } from '../../ui/pageLayout';
 import { Inspector } from '../inspector/Inspector';
 import { ArticleNarration, Narration } from '../lesson/Narration';
-import { Notice } from '../shell/Notice';
+import { Notice } from '../notices/Notice';
 import { Panels } from './Panels';
 import { StageTools } from './StageTools';
 import { TimelineRoom, TimelineStrip } from './TimelineStrip';
@@ -38,7 +38,7 @@ function Chain() {
 const ArticleAfter = part(() => import('./Article'));
 const Caption = part(() => import('../lesson/Caption'));
 // Shipped scenarios do all that they say.
-const Doubts = part(() => import('../shell/Doubts'));
+const Doubts = part(() => import('../notices/Doubts'));
 const Failure = part(() => import('./Failure'));
 const Challenge = part(() => import('../lesson/Challenge'));
 const Dock = part(() => import('../console/Dock'));

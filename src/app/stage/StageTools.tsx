@@ -1,7 +1,7 @@
 import '../../ui/styles/acting.css';
 import { type MouseEvent, memo, useState } from 'react';
-import type { Panel } from '../../components/panel';
-import { PANELS, type PanelName } from '../../components/panels';
+import type { Panel } from '../../scenario/panel';
+import { PANELS, type PanelName } from '../../scenario/panels';
 import { namedPanels, sharePlace, stagedPanels } from '../../store/shownPanels';
 import { changeView } from '../../store/store';
 import { part } from '../../ui/later';

@@ -1,4 +1,4 @@
-import type { Area, Size, Variant } from '../../components/panel';
+import type { Area, Size, Variant } from '../../scenario/panel';
 import { ACROSS } from '../../ui/pageLayout';
 
 /** What the stage has to know of a panel, or of a panel's foot, to find a place for it. */

@@ -2,15 +2,20 @@ import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Arranged } from '../../../src/app/stage/Panels';
-import { type Panel, type PanelProps, panel } from '../../../src/components/panel';
-import type { PanelName } from '../../../src/components/panels';
+import { type Panel, panel } from '../../../src/scenario/panel';
+import type { PanelName } from '../../../src/scenario/panels';
 import { OrreryContext } from '../../../src/ui/orrery';
+import type { PanelProps } from '../../../src/ui/viewProps';
+import type { PanelLoader } from '../../../src/views/panelLoaders';
 import { stage, type TestStage } from '../support/stage';
 
 // @vitest-environment happy-dom
 
+const loaders: Record<string, PanelLoader> = {};
+
 /** A panel as its own file would have it, and the list with its one line. */
 function fake(name: string, draw: (props: PanelProps) => string): Panel {
+  loaders[name] = async () => ({ default: (props: PanelProps) => <p>{draw(props)}</p> });
   return panel({
     name,
     title: { en: name, ko: name },
@@ -18,7 +23,6 @@ function fake(name: string, draw: (props: PanelProps) => string): Panel {
     least: { width: 300, height: 200 },
     half: { width: 300, height: 200 },
     offered: ({ lab }) => lab === null,
-    load: async () => ({ default: (props: PanelProps) => <p>{draw(props)}</p> }),
   });
 }
 
@@ -56,7 +60,7 @@ async function show(panels: readonly Panel[]): Promise<void> {
   await act(async () =>
     root.render(
       <OrreryContext value={on}>
-        <Arranged layout="wide" instant={instant} panels={panels} />
+        <Arranged layout="wide" instant={instant} panels={panels} loaders={loaders} />
       </OrreryContext>,
     ),
   );

@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
-import { createLibrary, type Library } from '../../../src/app/gallery/library';
+import { createLibrary } from '../../../src/app/gallery/library';
 import { entryOf } from '../../../src/app/gallery/poster';
-import { createSession, type Session } from '../../../src/app/playback/session';
-import { type Address, createAddress } from '../../../src/app/sharing/address';
+import { createSession } from '../../../src/app/playback/session';
+import { createAddress } from '../../../src/app/sharing/address';
 import { resolve } from '../../../src/app/sharing/resolve';
 import { parseLink } from '../../../src/link/link';
 import { InProcessPlayer } from '../../../src/player/inProcess';
 import { parseScenario } from '../../../src/scenario/yaml';
+import type { Address } from '../../../src/store/services/address';
+import type { Library } from '../../../src/store/services/library';
+import type { Session } from '../../../src/store/services/session';
 import { createOrreryStore, type Store } from '../../../src/store/store';
 
 /** The page without a browser: real scenarios, the real player, the real session. */

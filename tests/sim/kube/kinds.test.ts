@@ -8,12 +8,12 @@ import {
   valueAt,
 } from '../../../src/components/apiserver/kinds/definitionKind';
 import { isIdle, viewObjects } from '../../../src/components/apiserver/objects';
-import { CARDS } from '../../../src/components/panels';
 import { unmodelledOf } from '../../../src/components/unmodelled';
 import { type ApiWatch, pathOf } from '../../../src/kube/api';
 import { readSchedule } from '../../../src/kube/cron';
 import type { KubeEvent, Pod, Status } from '../../../src/kube/types';
 import { parseScenario } from '../../../src/scenario/yaml';
+import { CARDS } from '../../../src/views/cardLoaders';
 import { KubeCluster } from '../../support/kubeCluster';
 
 const read = (name: string) => readFileSync(`tests/sim/kube/${name}`, 'utf8');

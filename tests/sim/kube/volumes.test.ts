@@ -2,8 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { KINDS } from '../../../src/components/apiserver/kinds';
 import { viewObjects } from '../../../src/components/apiserver/objects';
-import { CARDS } from '../../../src/components/panels';
-import { sayRefusal } from '../../../src/components/scheduler/refusalWords';
+import { sayRefusal } from '../../../src/explain/refusalWords';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import { textOf } from '../../../src/components/scheduler/sim/fitError';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
@@ -17,6 +16,7 @@ import type {
   PodDisruptionBudget,
   Status,
 } from '../../../src/kube/types';
+import { CARDS } from '../../../src/views/cardLoaders';
 import { KubeCluster, web } from '../../support/kubeCluster';
 
 const HOST = 'kubernetes.io/hostname';

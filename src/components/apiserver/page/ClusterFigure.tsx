@@ -1,7 +1,7 @@
 import './cluster.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import { readCluster } from './clusterMarks';
 import { texts as allTexts } from './clusterTexts';
 import { drawCluster } from './drawCluster';

@@ -4,7 +4,7 @@ import { Drawing } from '../../../ui/Drawing';
 import { useOrreryState } from '../../../ui/orrery';
 import { TableHead } from '../../../ui/TableHead';
 import { usePicking } from '../../../ui/usePicking';
-import type { PanelProps } from '../../panel';
+import type { PanelProps } from '../../../ui/viewProps';
 import { layoutCluster } from './clusterLayout';
 import { readCluster, type Thing } from './clusterMarks';
 import { texts as allTexts } from './clusterTexts';

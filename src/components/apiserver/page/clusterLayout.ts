@@ -1,6 +1,6 @@
 import { milliValueOf } from '../../../kube/quantity';
+import type { Size } from '../../../scenario/panel';
 import { leaderOf } from '../../../store/selectors';
-import type { Size } from '../../panel';
 import type { PodView } from '../objects';
 import {
   AIR,

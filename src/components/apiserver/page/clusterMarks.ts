@@ -1,5 +1,5 @@
-import type { ViewObject } from '../../list';
-import type { ObjectSource, Size } from '../../panel';
+import type { ObjectSource, Size } from '../../../scenario/panel';
+import type { ViewObject } from '../../viewObject';
 import type { PodView, WorkloadView } from '../objects';
 
 /**

@@ -1,5 +1,5 @@
+import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView } from '../../network/types';
-import type { FigureProps } from '../../panel';
 import {
   type Area,
   type ClusterWorld,

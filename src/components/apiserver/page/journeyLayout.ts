@@ -1,4 +1,4 @@
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import {
   AIR,
   type Area,

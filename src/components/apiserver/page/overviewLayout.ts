@@ -1,4 +1,4 @@
-import type { Size } from '../../panel';
+import type { Size } from '../../../scenario/panel';
 import {
   type Area,
   boxOf,

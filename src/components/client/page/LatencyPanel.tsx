@@ -9,7 +9,7 @@ import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
 import { TableHead } from '../../../ui/TableHead';
 import { usePicking } from '../../../ui/usePicking';
-import type { PanelProps } from '../../panel';
+import type { PanelProps } from '../../../ui/viewProps';
 import type { Answer, Asked, Outcome, Settled } from '../types';
 import {
   type Known,

@@ -1,6 +1,6 @@
 import './cloud.css';
 import { NARROW, SheetFigure, type Sheets, WIDE } from '../../../ui/Sheets';
-import type { FigureProps, NumbersOf } from '../../panel';
+import type { FigureProps, NumbersOf } from '../../../ui/viewProps';
 import { WARES } from '../types';
 import { borderLayout, exists } from './cloudLayout';
 import { texts } from './cloudTexts';

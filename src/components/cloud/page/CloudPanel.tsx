@@ -5,7 +5,7 @@ import { Drawing } from '../../../ui/Drawing';
 import { drawMarks, highlighted } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { toldLayers } from '../../../ui/Sheets';
-import type { PanelProps } from '../../panel';
+import type { PanelProps } from '../../../ui/viewProps';
 import { sheets } from './CloudFigure';
 import { borderLayout } from './cloudLayout';
 import { texts } from './cloudTexts';

@@ -18,7 +18,7 @@ import {
   type Sheets,
   WIDE,
 } from '../../../ui/Sheets';
-import type { FigureProps, PanelProps } from '../../panel';
+import type { FigureProps, PanelProps } from '../../../ui/viewProps';
 import type { JobsView, Start, Timetable, Work } from '../views/jobScenery';
 
 export const sheets: Sheets = {

@@ -1,7 +1,7 @@
 import './workload.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import { drawReplicas } from './drawWorkload';
 import { layoutReplicas, readWorkload } from './replicasLayout';
 import { texts as allTexts } from './workloadTexts';

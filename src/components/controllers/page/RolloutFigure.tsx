@@ -1,7 +1,7 @@
 import './workload.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import { drawRollout } from './drawWorkload';
 import { readWorkload } from './replicasLayout';
 import { layoutRollout } from './rolloutLayout';

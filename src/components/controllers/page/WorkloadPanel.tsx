@@ -10,7 +10,7 @@ import { drawMarks } from '../../../ui/marks';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { attrs, layer } from '../../../ui/svg';
-import type { PanelProps } from '../../panel';
+import type { PanelProps } from '../../../ui/viewProps';
 import { type CourseMarks, layoutCourse, type SumRow, scalingRows } from './courseLayout';
 import { headlineOf, texts } from './courseTexts';
 

@@ -1,7 +1,7 @@
+import type { Size } from '../../../scenario/panel';
 import { timeTicks } from '../../../ui/axis';
 import { fitted, type Mark, widthOf, word } from '../../../ui/marks';
 import { printTime } from '../../../ui/narration';
-import type { Size } from '../../panel';
 import type { Mean } from '../autoscaling';
 import type { Edition, Group, Level, Row, Scaling, WorkloadCourse } from '../views/course';
 import { type CourseTexts, isScheduled } from './courseTexts';

@@ -1,5 +1,6 @@
+import type { ObjectSource } from '../../../scenario/panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import type { PodView, WorkloadView } from '../../apiserver/objects';
-import type { FigureProps, ObjectSource } from '../../panel';
 import type { WorkloadTexts } from './workloadTexts';
 
 /**

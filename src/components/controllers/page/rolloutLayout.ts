@@ -1,7 +1,7 @@
 import { limitsOf } from '../../../kube/fenceposts';
 import { milliValueOf } from '../../../kube/quantity';
+import type { FigureProps } from '../../../ui/viewProps';
 import type { NodeView, PodView, WorkloadView } from '../../apiserver/objects';
-import type { FigureProps } from '../../panel';
 import {
   type Area,
   type Named,

@@ -5,7 +5,7 @@ import { Drawing } from '../../../ui/Drawing';
 import { part } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { usePicking } from '../../../ui/usePicking';
-import type { PanelProps } from '../../panel';
+import type { PanelProps } from '../../../ui/viewProps';
 import { drawLog } from './drawLog';
 import { type LogInput, layoutLog } from './logLayout';
 import { texts as allTexts, type RaftTexts } from './raftTexts';

@@ -6,7 +6,7 @@ import { select } from 'd3-selection';
 import { useMemo } from 'react';
 import { Drawing, HatchPattern } from '../../../ui/Drawing';
 import { attrs, type Layer, layer, say } from '../../../ui/svg';
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import { drawRing } from './drawRing';
 import { drawAxis } from './RevisionAxis';
 import { layoutRevisions, type RevisionMarks } from './revisionLayout';

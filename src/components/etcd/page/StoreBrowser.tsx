@@ -6,7 +6,7 @@ import { useBranch, useLatest, useMoment } from '../../../ui/asking';
 import { later } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { usePicking } from '../../../ui/usePicking';
-import type { PanelProps } from '../../panel';
+import type { PanelProps } from '../../../ui/viewProps';
 import { EtcdPanel, NEWEST, type StorePlace } from './StorePanel';
 
 /** The store of a member; another run is looked at from its newest revision again. */

@@ -1,5 +1,5 @@
+import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView } from '../../network/types';
-import type { FigureProps } from '../../panel';
 import type { RevisionsView, WatchView } from '../browse';
 import { type AxisMarks, type LaneMark, markOf, type Plate, wrapped } from './axisLayout';
 import { alike } from './copies';

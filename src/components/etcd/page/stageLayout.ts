@@ -1,6 +1,6 @@
+import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView, LinkView } from '../../network/types';
-import type { FigureProps } from '../../panel';
-import { appearanceOf } from '../memberWords';
+import { appearanceOf } from './memberWords';
 import type { ElectionView, MemberView } from '../types';
 import type { RaftTexts } from './raftTexts';
 import {

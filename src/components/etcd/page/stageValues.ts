@@ -1,4 +1,4 @@
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import type { LogCell, MemberView } from '../types';
 import type { RaftTexts } from './raftTexts';
 import type { Point } from './ringGeometry';

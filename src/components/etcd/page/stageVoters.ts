@@ -1,5 +1,5 @@
 import { attrs, type Layer, say } from '../../../ui/svg';
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import type { MemberView } from '../types';
 import type { RaftTexts } from './raftTexts';
 import { type Point, round } from './ringGeometry';

@@ -8,7 +8,7 @@ import {
   type Sheets,
   WIDE,
 } from '../../../ui/Sheets';
-import type { FigureProps, PanelProps } from '../../panel';
+import type { FigureProps, PanelProps } from '../../../ui/viewProps';
 import type { CopiesView, Copy, Lines } from '../inquiries';
 
 export const sheets: Sheets = {

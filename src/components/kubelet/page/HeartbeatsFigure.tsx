@@ -7,9 +7,9 @@ import { Drawing } from '../../../ui/Drawing';
 import { drawMarks, highlighted } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { NARROW, SheetFigure, type Sheets, toldLayers, WIDE } from '../../../ui/Sheets';
+import type { FigureProps, PanelProps } from '../../../ui/viewProps';
 import type { VigilView } from '../../controllers/views/vigil';
-import type { Action } from '../../list';
-import type { FigureProps, PanelProps } from '../../panel';
+import type { Action } from '../../../actions/registry';
 import { stripLayout } from './heartbeatsLayout';
 import { texts, type Words } from './heartbeatsTexts';
 

@@ -1,21 +1,9 @@
 import { useMemo, useState } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import { part } from '../../../ui/later';
-import type { LaneView } from '../laneView';
 import { drawPlane } from './drawPlane';
 import { layoutPlane, missingWords, type View } from './planeLayout';
-import type { CapTexts, Lang } from './texts';
-
-export interface PlaneProps {
-  readonly lanes: readonly LaneView[];
-  readonly width: number;
-  readonly scale: number;
-  readonly selection: string | null;
-  readonly tableView: boolean;
-  readonly lang: Lang;
-  readonly texts: CapTexts;
-  readonly onSelect: (id: string | null) => void;
-}
+import type { PlaneProps } from './planeProps';
 
 // Fetched with the first table that is asked for.
 const PlaneTable = part(async () => ({ default: (await import('./PlaneTable')).PlaneTable }));

@@ -1,5 +1,5 @@
 import { TableHead } from '../../../ui/TableHead';
-import type { PlaneProps } from './Plane';
+import type { PlaneProps } from './planeProps';
 import { printMillis, printShare } from './sentences';
 
 /** The plane and both scatters as one table. */

@@ -3,7 +3,7 @@ import './story.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import { printDuration } from '../../../ui/narration';
-import type { FigureProps, NumbersOf } from '../../panel';
+import type { FigureProps, NumbersOf } from '../../../ui/viewProps';
 import type { LaneView, ReaderView } from '../laneView';
 import { drawPlane } from './drawPlane';
 import { drawStory } from './drawStory';

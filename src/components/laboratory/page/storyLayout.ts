@@ -1,6 +1,6 @@
 import { widthOf } from '../../../ui/marks';
+import type { FigureProps } from '../../../ui/viewProps';
 import type { LatencyModel, NetworkView } from '../../network/types';
-import type { FigureProps } from '../../panel';
 import type { LaneView, ReaderView } from '../laneView';
 import type { WordMark } from './drawStrip';
 import { printSpan } from './sentences';

@@ -1,11 +1,12 @@
 import { type ReactNode, useCallback } from 'react';
+import type { Size } from '../../../scenario/panel';
 import { networkOf } from '../../../store/selectors';
 import { changeView } from '../../../store/store';
 import type { Cutting } from '../../../store/view';
 import { part } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import type { Action } from '../../list';
-import type { Side, Size } from '../../panel';
+import type { Side } from '../../../ui/viewProps';
+import type { Action } from '../../../actions/registry';
 
 // Fetched with the first cut.
 const CutOverlay = part(async () => ({ default: (await import('./CutOverlay')).CutOverlay }));

@@ -6,7 +6,7 @@ import {
   SheetPanel,
   type Sheets,
 } from '../../../ui/Sheets';
-import type { FigureProps, PanelProps } from '../../panel';
+import type { FigureProps, PanelProps } from '../../../ui/viewProps';
 import { type Part, readZones, type Zone, type ZonePod, type ZoneReading } from './zoneReading';
 import { texts, type Words } from './zoneTexts';
 

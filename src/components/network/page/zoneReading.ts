@@ -1,7 +1,7 @@
+import type { ObjectSource } from '../../../scenario/panel';
 import type { NodeView, PodView } from '../../apiserver/objects';
 import { majority } from '../../etcd/raft/commit';
-import type { ViewObject } from '../../list';
-import type { ObjectSource } from '../../panel';
+import type { ViewObject } from '../../viewObject';
 
 /** A frame's objects zone by zone: who leads and can be heard, and what runs beside what the API server says. */
 export interface ZoneReading {

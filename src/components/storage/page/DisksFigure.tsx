@@ -9,7 +9,7 @@ import {
   wrapped,
 } from '../../../ui/marks';
 import { NARROW, SheetFigure, type Sheets, WIDE } from '../../../ui/Sheets';
-import type { FigureProps } from '../../panel';
+import type { FigureProps } from '../../../ui/viewProps';
 import type { DiskRow, DisksView, Thing } from '../diskScenery';
 import { type DiskTexts, releaseOf, texts, whyOf } from './diskTexts';
 

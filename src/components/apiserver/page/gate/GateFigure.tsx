@@ -1,12 +1,13 @@
 import '../cluster.css';
 import './gate.css';
 import { useState } from 'react';
+import type { Size } from '../../../../scenario/panel';
 import { lessonStepAt } from '../../../../store/steps';
 import { changeView, select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { FigureProps, PanelProps, Size } from '../../../panel';
+import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import { drawCluster } from '../drawCluster';
 import { layoutGate, liveLayers, scaleIn } from './gateLayout';
 import { texts } from './gateTexts';

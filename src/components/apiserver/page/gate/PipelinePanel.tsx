@@ -4,7 +4,7 @@ import { changeView } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { printTime } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { PanelProps, Side } from '../../../panel';
+import type { PanelProps, Side } from '../../../../ui/viewProps';
 import type { Among, Passage, Step } from '../../passages';
 import { decisionsOf, type GateTexts, partingOf, silenceOf, texts, verdictOf } from './gateTexts';
 import { draftOf, WhatIfForm } from './WhatIfForm';

@@ -1,4 +1,4 @@
-import type { FigureProps } from '../../../panel';
+import type { FigureProps } from '../../../../ui/viewProps';
 import { FLAG_NAMES, type FlagName } from '../../commandLine';
 import type { GateView } from '../../gateScenery';
 import type { Fate, Passage } from '../../passages';

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { useAsked } from '../../../../ui/asking';
 import { printDuration } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { PanelProps } from '../../../panel';
+import type { PanelProps } from '../../../../ui/viewProps';
 import type { Copy, Key, Lane } from '../../views/laneViews';
 import { countdown, shortKey, shortName, standing, texts, type Words } from './laneTexts';
 

@@ -1,7 +1,7 @@
 import { type Area, fitted, type Mark, printed, word } from '../../../../ui/marks';
 import { printDuration } from '../../../../ui/narration';
 import { SheetFigure, type SheetInput, SheetPanel, type Sheets } from '../../../../ui/Sheets';
-import type { FigureProps, PanelProps } from '../../../panel';
+import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import type { ManagersView } from '../../views/laneViews';
 import { countdown, shortName, standing, texts, type Words } from './laneTexts';
 

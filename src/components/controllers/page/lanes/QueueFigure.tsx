@@ -1,7 +1,7 @@
 import { type Area, arrow, fitted, type Mark, word } from '../../../../ui/marks';
 import { printDuration } from '../../../../ui/narration';
 import { SheetFigure, type SheetInput, SheetPanel, type Sheets } from '../../../../ui/Sheets';
-import type { FigureProps, PanelProps } from '../../../panel';
+import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import type { QueueView } from '../../views/laneViews';
 import { shortKey, texts, type Words } from './laneTexts';
 

@@ -18,7 +18,7 @@ import {
   type Sheets,
   WIDE,
 } from '../../../../ui/Sheets';
-import type { FigureProps, PanelProps } from '../../../panel';
+import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import type { NamespaceView } from '../../views/serviceViews';
 import { type Hand, layoutService, tie } from './serviceLayout';
 import { texts } from './serviceTexts';

@@ -6,7 +6,7 @@ import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
 import { area, drawMarks, highlighted } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { PanelProps } from '../../../panel';
+import type { PanelProps } from '../../../../ui/viewProps';
 import { layoutNone, layoutService } from './serviceLayout';
 import { texts } from './serviceTexts';
 import { Delete } from './WhyWaiting';

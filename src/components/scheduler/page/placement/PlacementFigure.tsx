@@ -2,7 +2,7 @@ import './placement.css';
 import { type PointerEvent, useState } from 'react';
 import { Drawing } from '../../../../ui/Drawing';
 import { blend, drawMarks, enlarged } from '../../../../ui/marks';
-import type { FigureProps } from '../../../panel';
+import type { FigureProps } from '../../../../ui/viewProps';
 import { type PlacementInput, zoomOf } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
 import { texts } from './placementWords';

@@ -1,11 +1,12 @@
 import './placement.css';
 import { useState } from 'react';
+import type { Size } from '../../../../scenario/panel';
 import { select } from '../../../../store/store';
 import { useAsked } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
 import { drawMarks, enlarged } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { PanelProps, Size } from '../../../panel';
+import type { PanelProps } from '../../../../ui/viewProps';
 import { castOf, isWaiting, NARROW, type PlacementInput } from './placementFrame';
 import { layoutPlacement } from './placementLayout';
 import { texts } from './placementWords';

@@ -1,5 +1,5 @@
 import type { Area } from '../../../../ui/marks';
-import type { FigureProps } from '../../../panel';
+import type { FigureProps } from '../../../../ui/viewProps';
 import type { PlacementView, StagedNode, StagedPod } from '../../placement';
 import type { Review } from '../../types';
 

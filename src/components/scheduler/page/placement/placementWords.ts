@@ -1,7 +1,8 @@
 import type { NodeSelectorTerm, PodAffinityTerm, PodSpec } from '../../../../kube/types';
-import type { NumbersOf } from '../../../panel';
+import type { NumbersOf } from '../../../../ui/viewProps';
 import type { StagedNode, StagedPod } from '../../placement';
-import { distinctRefusals, printAmount, sayRefusal, shortKey } from '../../refusalWords';
+import { printAmount, sayRefusal, shortKey } from '../../../../explain/refusalWords';
+import { distinctRefusals } from '../../distinctRefusals';
 import type { NodeReview, PluginRefusal } from '../../types';
 import { type Cast, castOf, isWaiting, type Stage } from './placementFrame';
 

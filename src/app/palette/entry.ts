@@ -1,11 +1,11 @@
 import { disassemble, getChoseong } from 'es-hangul';
 import type { Bilingual } from '../../scenario/types';
 import type { Selection } from '../../store/selection';
+import type { Address } from '../../store/services/address';
+import type { Library } from '../../store/services/library';
+import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
-import type { Library } from '../gallery/library';
-import type { Session } from '../playback/session';
-import type { Address } from '../sharing/address';
-import type { Command } from './keymap';
+import type { Command } from '../../ui/keymap';
 
 /** One line of the palette, whatever it does. */
 

@@ -1,5 +1,5 @@
 import { useContext, useEffect } from 'react';
-import { OrreryContext } from '../../ui/orrery';
+import { OrreryContext } from './orrery';
 
 /** Keys and what they do. The list that `?` shows is this list, so the two cannot disagree. */
 

@@ -1,4 +1,4 @@
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import type { Group } from './entry';
 
 export interface Example {

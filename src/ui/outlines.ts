@@ -1,6 +1,6 @@
 import './outlines.css';
 import { useEffect } from 'react';
-import { useOrrery } from '../../ui/orrery';
+import { useOrrery } from './orrery';
 
 const MARKS = ':is(.picture, .panel-space) svg [role="button"][aria-label]';
 /** Where more things than these are drawn and all have changed, outlines would single nothing out. */

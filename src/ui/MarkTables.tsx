@@ -1,9 +1,9 @@
 import './markTables.css';
 import { type CSSProperties, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { changeView } from '../../store/store';
-import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { TableHead } from '../../ui/TableHead';
+import { changeView } from '../store/store';
+import { useOrrery, useOrreryState } from './orrery';
+import { TableHead } from './TableHead';
 
 /** Milliseconds between two readings while the stage changes: nobody reads a table faster. */
 const PAUSE = 350;

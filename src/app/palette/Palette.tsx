@@ -8,15 +8,15 @@ import {
   CommandRoot,
 } from 'cmdk';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { CatalogueEntry } from '../../store/services/library';
 import { changeView, select } from '../../store/store';
 import { secondLang } from '../../store/view';
+import type { Command } from '../../ui/keymap';
+import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { hasInspectorColumn, layoutOf } from '../../ui/pageLayout';
-import type { CatalogueEntry } from '../gallery/library';
 import { entriesOf, examplesOf, matching } from './entries';
 import type { Entry, Group, Hands } from './entry';
-import type { Command } from './keymap';
-import { Modal } from './Modal';
 import { type Example, texts } from './paletteTexts';
 
 /**

@@ -1,4 +1,4 @@
-import { readsAt, writeOf } from '../../components/client/verbs';
+import { readsAt, writeOf } from '../../actions/client';
 import { hasConsole } from '../../store/acting';
 import type { State } from '../../store/store';
 import { changeView, horizonOf } from '../../store/store';

@@ -4,7 +4,7 @@ import type { LessonDoubt, Player } from '../../player/types';
 import { doubtsOf } from '../../scenario/doubts';
 import type { Scenario } from '../../scenario/types';
 import type { Run } from '../../store/shownRun';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 
 /** What can be told of a document without running it. */
 export function doubtsOfDocument(scenario: Scenario, lang: Lang): LessonDoubt[] {

@@ -1,7 +1,7 @@
 import './licences.css';
 import { useState } from 'react';
+import { Modal } from '../../ui/Modal';
 import { useOrreryState } from '../../ui/orrery';
-import { Modal } from './Modal';
 
 /** Somebody's work that is in the product. */
 export interface Work {
