@@ -189,21 +189,10 @@ function preloadPage(): Plugin {
   };
 }
 
-/** A browser enlarges `vw` and `vh` with the page (`zoomOf`); in every sheet of style they go on meaning the window. */
-const windowUnits = {
-  postcssPlugin: 'window-units',
-  Once(sheet: { walkDecls(visit: (declaration: { value: string }) => void): void }) {
-    sheet.walkDecls((declaration) => {
-      declaration.value = declaration.value.replace(/[\d.]+d?v[wh]\b/g, 'calc($& / var(--zoom))');
-    });
-  },
-};
-
 const shipped = licences();
 
 export default defineConfig({
   base: './',
-  css: { postcss: { plugins: [windowUnits] } },
   plugins: [
     react(),
     scenarios(),
