@@ -11,6 +11,7 @@ import { drawCluster } from '../src/components/apiserver/page/drawCluster';
 import { layoutOverview } from '../src/components/apiserver/page/overviewLayout';
 import { partsOf } from '../src/components/list';
 import { observe } from '../src/components/observe';
+import type { Lang } from '../src/i18n/text';
 import type { HeadStart } from '../src/player/headStart';
 import { History } from '../src/player/history';
 import { InProcessPlayer } from '../src/player/inProcess';
@@ -25,7 +26,6 @@ import {
   type Picture,
   type PictureRoom,
 } from '../src/store/services/library';
-import type { Lang } from '../src/i18n/text';
 import type { FigureProps } from '../src/ui/viewProps';
 import { FIGURE_LOADERS } from '../src/views/figureLoaders';
 

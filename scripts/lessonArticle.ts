@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { texts as lessonTexts } from '../src/app/lesson/lessonTexts';
+import type { Lang } from '../src/i18n/text';
 import type { QuestionAnswer } from '../src/player/types';
 import type { Question, Scenario } from '../src/scenario/types';
-import type { Lang } from '../src/store/view';
 import { escaped } from '../src/ui/escaped';
 import { chooseFrom, type Facts, renderNarration } from '../src/ui/narration';
 import type { LessonFacts } from './lessonFacts';

@@ -7,18 +7,12 @@ import {
   listPods,
   releaseIn,
   searchFor,
-} from '../components/scheduler/pending/diagnosis';
-import {
-  type Dump,
-  type DumpFile,
-  finished,
-  readDump,
-  releaseOf,
-} from '../components/scheduler/pending/dump';
-import { textOfBytes } from '../components/scheduler/pending/dumpText';
-import { readLine } from '../components/scheduler/pending/failedLine';
-import { meaningOf } from '../components/scheduler/pending/knownReasons';
-import type { Change } from '../components/scheduler/pending/menders';
+} from '../explain/pending/diagnosis';
+import { type Dump, type DumpFile, finished, readDump, releaseOf } from '../explain/pending/dump';
+import { textOfBytes } from '../explain/pending/dumpText';
+import { readLine } from '../explain/pending/failedLine';
+import { meaningOf } from '../explain/pending/knownReasons';
+import type { Change } from '../explain/pending/menders';
 import {
   answerTexts,
   canEvictionHelp,
@@ -38,8 +32,8 @@ import {
   sayTail,
   sayUnadvised,
   wantsFullDump,
-} from '../components/scheduler/pending/pendingWords';
-import { type Replicas, replicasOf } from '../components/scheduler/pending/remedies';
+} from '../explain/pending/pendingWords';
+import { type Replicas, replicasOf } from '../explain/pending/remedies';
 import { keyOf } from '../kube/api';
 import { type Release, versionOf } from '../kube/release';
 import type { Io } from './io';

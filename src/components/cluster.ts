@@ -5,17 +5,17 @@ import { Roster } from '../kernel/roster';
 import { startScript } from '../kernel/script';
 import type { Component, Pending, Slot } from '../kernel/types';
 import type { ActionBody, ClusterScript, ClusterSystem, ClusterWorld, Parts } from './contract';
+import type { Deed, Dispatch } from './dispatch';
 import { isMemberId } from './etcd/members';
 import type { RaftWitness } from './etcd/raft/invariants';
 import { startWitness, witnessIn } from './etcd/raft/invariants';
 import type { MemberState } from './etcd/types';
-import { processKinds, verbOf } from './list';
 import { aroundOf, kindOf, machineOf, resolveAddress } from './machines';
+import { processKinds } from './names';
 import { awaits, route, severed } from './network/sim/connections';
 import { act } from './network/sim/faults';
 import { isCut, startNetwork } from './network/sim/state';
 import type { ClusterSpec } from './spec';
-import type { Deed } from './verb';
 
 /** Generous enough for every lesson; a run that passes them is at fault, not slow. */
 export const BOUNDS = { eventsPerInstant: 10_000, eventsPerRun: 2_000_000 };
@@ -25,6 +25,7 @@ export function clusterSystem(
   script: ClusterScript,
   cluster: ClusterSpec,
   parts: Parts,
+  dispatch: Dispatch,
   bounds = BOUNDS,
 ): ClusterSystem {
   const reacting: Record<string, (id: string) => Component> = {};
@@ -47,10 +48,7 @@ export function clusterSystem(
       if (body.type !== 'action') return [];
       // `body.type` is ours: only the script compiler posts it.
       const { action } = body as ActionBody;
-      return verbOf(action).direct(
-        action,
-        aroundOf(world, processKinds(), parts, cluster.kube?.zones),
-      );
+      return dispatch(action, aroundOf(world, processKinds(), parts, cluster.kube?.zones));
     },
     resolve: resolveAddress,
     script,

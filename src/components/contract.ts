@@ -13,11 +13,11 @@ import type {
   World,
 } from '../kernel/types';
 import type { Addon } from '../kube/api';
+import type { Deed } from './dispatch';
 import type { Explanation } from './explanation';
 import type { NetworkState } from './network/sim/state';
 import type { FlightView, NetworkView } from './network/types';
 import type { ClusterSpec, KubeSpec } from './spec';
-import type { Deed, Scene, Text } from './verb';
 
 /**
  * The bystander's view: what panels draw. Plain data, one object per key of a frame; every object is
@@ -222,11 +222,6 @@ export interface Names {
    * that name is every entity of the kind whose id ends with it.
    */
   readonly processes?: Names['entities'];
-  /**
-   * Events of their statecharts that one may set off by hand, each with the words for it: "force the timeout of e3".
-   * The process hears `FIRE`.
-   */
-  readonly fired?: Readonly<Record<string, Told>>;
   /** The machines that its processes stand on, in short names: the verbs of the network are done to them. */
   readonly machines?: (cluster: ClusterSpec, done: readonly Deed[]) => readonly string[];
   /** Who else sends and hears, as conditions call it: `etcd/c5`. */
@@ -234,26 +229,9 @@ export interface Names {
   /** What a condition may wait for: types of messages, and kinds of notes. */
   readonly happenings?: readonly string[];
   /** Lanes of the timeline that its events are told in, from above. */
-  readonly lanes?: Readonly<Record<string, Text>>;
+  readonly laneIds?: readonly string[];
   /** The lanes of such a document, where they are not all that there are. */
   readonly ownLanes?: (cluster: ClusterSpec) => readonly string[];
-  /** How the palette offers what is in view, by the kind of the object; it leaves out all other kinds. */
-  readonly found?: Readonly<Record<string, (object: never, scene: Scene) => Found>>;
-}
-
-/** What is done to somebody, in words. */
-export interface Told {
-  readonly en: (whom: string) => string;
-  readonly ko: (whom: string) => string;
-}
-
-/** Something in view that one can look for. */
-export interface Found {
-  readonly id: EntityId;
-  readonly title: Text;
-  readonly detail?: Text;
-  /** Further words that find it. */
-  readonly words?: string;
 }
 
 /** The world of a simulated cluster. */

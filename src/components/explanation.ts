@@ -14,6 +14,15 @@ export interface Reason<R extends string = string> {
   /** Event that shows it; null = the state itself does. */
   readonly event: number | null;
   readonly at: number | null;
+  /** Set when the reason is that a scheduler plugin rejected a node. */
+  readonly refusal?: FilterRefusal;
+}
+
+/** A scheduler plugin's rejection of a node: its own messages, and the values that it compared. */
+export interface FilterRefusal {
+  readonly plugin: string;
+  readonly reasons: readonly string[];
+  readonly operands: readonly Values[];
 }
 
 export interface Explanation<S extends string = string, R extends string = string> {

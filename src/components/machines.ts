@@ -1,9 +1,9 @@
 import type { EntityId } from '../kernel/types';
 import type { ClusterWorld, Machines, Parts, Watched } from './contract';
+import type { Around } from './dispatch';
 import { memberId, memberName, membersIn, newestStore } from './etcd/members';
 import { newest } from './etcd/mvcc/keys';
 import type { Zones } from './network/types';
-import type { Around } from './verb';
 
 /** Who runs where, and who is meant by a name. */
 

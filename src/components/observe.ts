@@ -1,20 +1,11 @@
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
-import type { ScriptBody } from '../kernel/script';
 import type { Body, SimEvent } from '../kernel/types';
-import type {
-  ActionBody,
-  ClusterWorld,
-  Described,
-  EventView,
-  Recall,
-  Seen,
-  Watched,
-} from './contract';
-import type { ViewObject } from './list';
-import { COMPONENTS, verbOf } from './list';
+import type { ClusterWorld, Recall, Seen, Watched } from './contract';
+import { COMPONENTS } from './list';
 import { kindOf } from './machines';
 import type { FlightView } from './network/types';
+import type { ViewObject } from './viewObject';
 
 /**
  * The bystander's view of a world: what panels draw. `recall` gives an event of the trace by its id, for
@@ -41,7 +32,7 @@ export function observe(
 /** Made when it is first asked for: whoever only imports this file, such as the page, can then do without them all. */
 let seen: ReadonlyMap<string, Seen> | null = null;
 
-function seenOf(kind: string): Seen {
+export function seenOf(kind: string): Seen {
   seen ??= new Map(
     COMPONENTS.flatMap(({ seen }) => seen.kinds.map((kind) => [kind, seen] as const)),
   );
@@ -56,31 +47,6 @@ export function drawsMessages({ parts }: Pick<Watched, 'parts'>): boolean {
     const { flight, isCrowded } = seenOf(kind);
     return flight !== undefined && isCrowded !== true;
   });
-}
-
-/** An event of the trace in the words of the timeline. */
-export function viewEvent(event: SimEvent): EventView {
-  return {
-    id: event.id,
-    at: event.at,
-    entities: [...new Set([event.to, event.from].filter(isShown))],
-    causes: event.causes,
-    ...(event.body.type === 'script'
-      ? describeScript(event)
-      : seenOf(kindOf(event.to)).describe(event)),
-  };
-}
-
-/** The hand that acts on the run is no part of the cluster. */
-const isShown = (id: string) => id.includes('/') && !id.startsWith('you/');
-
-/** A verb of the timeline, or a moment that has come. */
-function describeScript({ body }: SimEvent): Described {
-  const { action } = body as ScriptBody;
-  if (action.type !== 'action')
-    return { lane: 'you', shape: 'user', label: 'moment', visible: true };
-  const done = (action as ActionBody).action;
-  return { lane: 'you', shape: 'user', label: verbOf(done).label(done), visible: true };
 }
 
 /** How long a message that ended on its way stays in view, in model time. */

@@ -1,7 +1,7 @@
 import type { ChainView, EventView } from '../components/contract';
-import { viewEvent } from '../components/observe';
 import type { SimEvent } from '../kernel/types';
 import type { History } from './history';
+import { viewEvent } from './viewEvent';
 
 /** What led to what. Every event names its direct causes; everything here is a walk along them. */
 

@@ -1,7 +1,7 @@
 import type { EventView } from '../components/contract';
-import type { ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import { drawsMessages, pastFlight } from '../components/observe';
+import type { ViewObject } from '../components/viewObject';
 import type { History } from './history';
 import type { Cursor } from './openRun';
 import { type Course, type Paced, paced, standing } from './paced';

@@ -14,7 +14,6 @@ import { partsOf } from '../components/list';
 import { machinesOf } from '../components/machines';
 import { viewNetwork } from '../components/network/observe';
 import type { NetworkView } from '../components/network/types';
-import { viewEvent } from '../components/observe';
 import { type Limit, runUntil } from '../kernel/run';
 import { ModelError, nextDue } from '../kernel/step';
 import type { Micros, Occurrence, SimEvent } from '../kernel/types';
@@ -23,8 +22,10 @@ import { endOf } from '../scenario/runEnd';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { Bounds, Excess } from './bounds';
 import { BOUNDS, excessOf, isExcessive, isLong, printExcess } from './bounds';
+import { DigestCache } from './digestCache';
 import { PAGE, Pages } from './pages';
 import { asKnownBefore, GrowingTimeline } from './timeline';
+import { viewEvent } from './viewEvent';
 
 /** Model time that a run which goes on seems to have left. */
 const AHEAD = 5_000_000;
@@ -41,6 +42,7 @@ const LATELY = 12;
 interface Inherited {
   readonly world: ClusterWorld;
   readonly pages: Pages;
+  readonly digests: DigestCache;
   readonly cuts: readonly Cut[];
   readonly transitions: Transitions | null;
   readonly timeline: GrowingTimeline;
@@ -55,6 +57,7 @@ export class History {
   /** Called whenever some of what was forgotten has been computed again: much of it may be, for a single answer. */
   static onReplayed: () => void = () => {};
   private readonly pages: Pages;
+  readonly digests: DigestCache;
   /** The latest step at which somebody has looked at the world. */
   private seenUntil = 0;
   private system: ClusterSystem;
@@ -92,6 +95,7 @@ export class History {
       runUntil(this.system, from, { step }, see);
       History.onReplayed();
     });
+    this.digests = past?.digests.fork(this.pages, past.world.step) ?? new DigestCache(this.pages);
     if (past === null) return;
     this.pages.inherit(past.pages, past.world);
     this.known = past.cuts;
@@ -107,6 +111,7 @@ export class History {
     const past = {
       world: this.worldAt(step),
       pages: this.pages,
+      digests: this.digests,
       cuts: asKnownBefore(this.cuts, at),
       transitions: this.transitions?.until(step) ?? null,
       timeline: this.growing.until(step, at),
@@ -222,6 +227,7 @@ export class History {
     // Timeline and cuts read what is new while it is there.
     this.growing.shorten(this);
     this.readCuts();
+    this.digests.extendTo(this.length);
     this.pages.room = this.bounds.bytesHeld;
     this.pages.forget();
   }

@@ -1,6 +1,7 @@
 import type { ClusterWorld } from '../components/contract';
-import { partsOf, type ViewObject } from '../components/list';
-import { observe, viewEvent } from '../components/observe';
+import { partsOf } from '../components/list';
+import { observe } from '../components/observe';
+import type { ViewObject } from '../components/viewObject';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { Bounds } from './bounds';
 import type { EventPace } from './eventPace';
@@ -23,6 +24,7 @@ import type {
   QueryName,
   Watched,
 } from './types';
+import { viewEvent } from './viewEvent';
 
 /** What is asked all the time; everything else is an inquiry. */
 type Everyday = Exclude<QueryName, Inquiry>;

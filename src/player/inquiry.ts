@@ -3,7 +3,6 @@ import type {
   Answers,
   ChartTransitionView,
   ChartView,
-  ClusterWorld,
   EventView,
   Moment,
 } from '../components/contract';
@@ -11,14 +10,14 @@ import { explanation, short } from '../components/explanation';
 import { type Explained, fetchAnswers, type Questions } from '../components/list';
 import { kindOf } from '../components/machines';
 import { runIndex } from '../components/noted';
-import { viewEvent } from '../components/observe';
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
 import { canonicalJson } from '../kernel/json';
 import type { ScriptBody } from '../kernel/script';
-import { lineHasher, sha256Hex } from '../kernel/sha256';
+import { lineHasher } from '../kernel/sha256';
 import type { Body, SimEvent } from '../kernel/types';
 import { chainOf } from './causality';
+import { checkProof, computeFingerprint } from './fingerprint';
 import type { History } from './history';
 import { answerOf } from './lesson';
 import { nextTask } from './nextTask';
@@ -26,6 +25,8 @@ import { partingTime } from './parting';
 import type { Place } from './runs';
 import { sceneOf, sceneryOf } from './scene';
 import type { Arrived, Elsewhere, Queries } from './types';
+import { viewEvent } from './viewEvent';
+import { encodeWay, findDeparture } from './way';
 
 /**
  * What a run is asked only when somebody looks closer: causes, reasons, charts, answers, proofs. Fetched with
@@ -45,6 +46,7 @@ type Own =
   | 'fingerprint'
   | 'missed'
   | 'notes'
+  | 'proof'
   | 'scene'
   | 'scenery'
   | 'snapshot'
@@ -82,7 +84,7 @@ const OF_ANYBODY: readonly Inquiry[] = ['chain', 'chart', 'explain', 'snapshot']
 /** Nobody waits for a component that the run does not have, unless only that one may know. */
 async function componentsFor({ history }: Place, name: Inquiry): Promise<Components> {
   // Every pause asks for it.
-  if (name === 'fingerprint') return [];
+  if (name === 'fingerprint' || name === 'proof') return [];
   if (OF_ANYBODY.includes(name)) return fetchAnswers();
   const its = await fetchAnswers(history.input.scenario.cluster);
   return name in inquiries || its.some(({ questions }) => name in questions) ? its : fetchAnswers();
@@ -122,7 +124,7 @@ const inquiries: {
     (await import('./lessonDoubts')).lessonDoubts(history, branchOf),
   ending: async (place, ask) => (await import('./transcript')).endingOf(place, ask),
   transcript: async (place, ask) => (await import('./transcript')).transcriptOf(place, ask),
-  departs: ({ history }, { way }) => departure(history, way),
+  departs: ({ history }, { way }) => findDeparture(history, way),
   diverge: ({ history, branch }, { actions }) => divergence(history, branch(actions)),
   explain(place, { selection }, components) {
     const id = eventOf(selection);
@@ -151,17 +153,10 @@ const inquiries: {
       ? null
       : { value: actor.value, context: JSON.parse(canonicalJson(actor.context)) };
   },
-  // Every pause asks for it, and a large cluster takes seconds: a worker that is silent so long counts as gone.
-  async fingerprint({ world }) {
-    const hasher = lineHasher('');
-    let slices = 0;
-    for (const slice of canonicalSlices(world)) {
-      if (slices > 0) await nextTask();
-      slices += 1;
-      hasher.add(slice);
-    }
-    return { fingerprint: hasher.digest().slice(0, 8) };
-  },
+  fingerprint: async ({ history, step }) => ({
+    fingerprint: await computeFingerprint(history, step),
+  }),
+  proof: ({ history, step }, claim) => checkProof(history, step, claim),
   trace({ history }, { from }) {
     let [lines, next] = ['', from];
     for (; next < history.length && lines.length < TRACE_PORTION; next += 1)
@@ -177,7 +172,7 @@ const inquiries: {
     return { hash: hasher.digest(), events: history.length };
   },
   // Every pause asks for it: a long run would be computed again each time.
-  way: ({ history, step }) => ({ way: history.isLong ? '' : wayTo(history, step) }),
+  way: ({ history, step }) => ({ way: history.isLong ? '' : encodeWay(history, step) }),
   whatIf: async (...asked) => (await import('./supposing')).whatIf(...asked),
   tried: async (...asked) => (await import('./supposing')).tried(...asked),
 };
@@ -277,49 +272,6 @@ function transitionsOf({ shape, holds: says, hand }: Actor, active: string | nul
   });
 }
 
-/** First 8 hex digits of SHA-256 over the canonical JSON of the world at the cursor. */
-export function fingerprintOf(world: ClusterWorld): string {
-  return sha256Hex(canonicalJson(world)).slice(0, 8);
-}
-
-/** Characters that are written and hashed in some milliseconds. */
-const SLICE = 200_000;
-
-/** The text of `canonicalJson`, a slice at a time. */
-function* canonicalSlices(whole: object): Generator<string> {
-  /** Finished text, and objects that have to be opened; the next one last. */
-  const left: (string | object)[] = [whole];
-  let slice = '';
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
-    if (typeof next === 'string') slice += next;
-    else for (const piece of piecesOf(next).reverse()) left.push(piece);
-    if (slice.length < SLICE) continue;
-    yield slice;
-    slice = '';
-  }
-  yield slice;
-}
-
-function piecesOf(value: object): (string | object)[] {
-  const piece = (one: unknown) =>
-    typeof one === 'object' && one !== null ? one : (canonicalJson(one) ?? '');
-  if ('toJSON' in value && typeof value.toJSON === 'function') return [piece(value.toJSON())];
-  const isList = Array.isArray(value);
-  const fields = isList
-    ? value.entries()
-    : Object.entries(value)
-        .filter(([, field]) => field !== undefined && typeof field !== 'function')
-        .sort(([a], [b]) => (a < b ? -1 : 1));
-  const pieces: (string | object)[] = [isList ? '[' : '{'];
-  for (const [key, field] of fields)
-    pieces.push(
-      (pieces.length > 1 ? ',' : '') + (isList ? '' : `${JSON.stringify(key)}:`),
-      piece(field),
-    );
-  pieces.push(isList ? ']' : '}');
-  return pieces;
-}
-
 /**
  * Where two branches first differ in what happened, apart from what was done in them: the first pair of
  * events, in order, that are not the same. What can be seen comes first; ticks and heartbeats are only named
@@ -374,68 +326,4 @@ function isDeed({ kind, body, from }: SimEvent): boolean {
 /** What happened, without the number that it has in its trace. */
 function nameOf({ at, kind, from, to, body }: SimEvent): string {
   return canonicalJson({ at, kind, from, to, body });
-}
-
-/**
- * The way to a moment in short, so that a replay elsewhere can say where it leaves it: after each 24th of
- * the events twelve bits of a rolling hash over everything up to there. A wrong replay is caught at the
- * right 24th with a probability of 4095 in 4096.
- */
-const SAMPLES = 24;
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-
-/** `k~` and 48 characters: how many events, and the samples. */
-function wayTo(history: History, step: number): string {
-  return `${step.toString(36)}~${samplesOf(history, step).join('')}`;
-}
-
-/** Virtual times between which this run leaves the way; null when it follows it to its end. */
-function departure(
-  history: History,
-  way: string,
-): { readonly from: number; readonly to: number } | null {
-  const match = /^([0-9a-z]{1,6})~([\w-]{48})$/.exec(way);
-  if (match === null) return null;
-  const step = Number.parseInt(match[1] ?? '0', 36);
-  const samples = match[2] ?? '';
-  const own = samplesOf(history, step);
-  for (let i = 0; i < SAMPLES; i += 1) {
-    const isSame = own[i] === samples.slice(2 * i, 2 * i + 2);
-    if (isSame && position(step, i) <= history.length) continue;
-    return {
-      from: history.timeOf(Math.min(position(step, i - 1), history.length)),
-      to: history.timeOf(Math.min(position(step, i), history.length)),
-    };
-  }
-  return null;
-}
-
-/** Number of events before sample `i`. */
-function position(step: number, i: number): number {
-  return Math.round((step * (i + 1)) / SAMPLES);
-}
-
-function samplesOf(history: History, step: number): string[] {
-  const samples: string[] = [];
-  let hash = 0x811c9dc5;
-  let next = 0;
-  for (let i = 0; i < SAMPLES; i += 1) {
-    for (; next < position(step, i); next += 1) {
-      const event = history.event(next);
-      if (event === undefined) break;
-      hash = mix(hash, `${event.at} ${event.kind} ${event.from} ${event.to} ${event.body.type}`);
-    }
-    const bits = (hash ^ (hash >>> 12) ^ (hash >>> 24)) & 0xfff;
-    samples.push(`${ALPHABET[bits >>> 6]}${ALPHABET[bits & 63]}`);
-  }
-  return samples;
-}
-
-/** FNV-1a, 32 bits: short, and the same everywhere. */
-function mix(start: number, text: string): number {
-  let hash = start;
-  for (let i = 0; i < text.length; i += 1) {
-    hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  }
-  return hash >>> 0;
 }

@@ -1,11 +1,11 @@
 import { memberId } from '../components/etcd/members';
-import { viewEvent } from '../components/observe';
 import type { SimEvent } from '../kernel/types';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import type { History } from './history';
 import { GrowingLesson, isWhole, LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';
 import type { Runs } from './runs';
 import type { BreakHit, BreakSpec, Failure, Opening, RunView, SeekTarget } from './types';
+import { viewEvent } from './viewEvent';
 
 export interface Cursor {
   readonly at: number;

@@ -1,5 +1,5 @@
-import type { ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
+import type { ViewObject } from '../components/viewObject';
 import { patched } from './patch';
 import type { Scene, SceneFlight, ScenePoint } from './types';
 

@@ -3,7 +3,7 @@
  * Values are plain JSON: objects, arrays, strings, numbers, booleans, null.
  */
 
-import type { ViewObject } from '../components/list';
+import type { ViewObject } from '../components/viewObject';
 
 export type Patch =
   /** Another value altogether. */

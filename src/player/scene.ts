@@ -1,7 +1,7 @@
 import type { Answers, Moment } from '../components/contract';
-import type { ViewObject } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import { observe, pastFlight } from '../components/observe';
+import type { ViewObject } from '../components/viewObject';
 import type { FlightPattern, LessonStep, MomentRef } from '../scenario/types';
 import type { History } from './history';
 import { LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';

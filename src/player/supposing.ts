@@ -1,6 +1,6 @@
 import type { Answers } from '../components/contract';
-import type { ViewObject } from '../components/list';
 import { observe } from '../components/observe';
+import type { ViewObject } from '../components/viewObject';
 import type { ScriptBody } from '../kernel/script';
 import type { SimEvent } from '../kernel/types';
 import type { FlightPattern, UserAction } from '../scenario/types';

@@ -1,8 +1,8 @@
 import type { BandView, Cut, EventShape, EventView, TimelineView } from '../components/contract';
 import { memberName } from '../components/etcd/members';
-import { viewEvent } from '../components/observe';
 import type { Micros, SimEvent } from '../kernel/types';
 import { PAGE } from './pages';
+import { viewEvent } from './viewEvent';
 
 /** Of a longer run only what a viewer steps to is told: nobody picks one heartbeat of so many. */
 const ALL_TOLD = 60_000;

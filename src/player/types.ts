@@ -6,8 +6,9 @@ import type {
   TimelineView,
 } from '../components/contract';
 import type { Explanation } from '../components/explanation';
-import type { Explained, Questions, ViewObject } from '../components/list';
+import type { Explained, Questions } from '../components/list';
 import type { FlightView } from '../components/network/types';
+import type { ViewObject } from '../components/viewObject';
 import type { Note } from '../kernel/types';
 import type { Finding } from '../scenario/findings';
 import type { RunInput, UserAction } from '../scenario/types';
@@ -361,6 +362,8 @@ export interface Queries extends OfComponents {
     };
   };
   fingerprint: { ask: Record<never, never>; answer: { fingerprint: string } };
+  /** Checks a link's claim against the run at the cursor. */
+  proof: { ask: ProofClaim; answer: ProofResult };
   /** Verbatim body of one event and its reasons. */
   event: {
     ask: { id: number };
@@ -406,4 +409,20 @@ export interface Player {
   follow(done: readonly UserAction[], now: number): Promise<void>;
   /** Ends all work and frees the worker. */
   close(): void;
+}
+
+/** What a link claims about its moment. */
+export interface ProofClaim {
+  readonly fingerprint: string;
+  /** The link's `w`; '' if it has none. */
+  readonly way: string;
+  /** The link's `k` and `t`. */
+  readonly step?: number | undefined;
+  readonly at?: number | undefined;
+}
+
+export interface ProofResult {
+  /** The replay's fingerprint, of the same kind as the link's if that kind can be computed. */
+  readonly found: string;
+  readonly ok: boolean;
 }

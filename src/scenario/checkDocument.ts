@@ -1,6 +1,12 @@
 import type { Condition } from '../components/contract';
 import { addedMembers } from '../components/etcd/names';
-import { happenings, namedEntities, namedMachines, namedParties, ownLanes } from '../components/names';
+import {
+  happenings,
+  namedEntities,
+  namedMachines,
+  namedParties,
+  ownLanes,
+} from '../components/names';
 import { suggestion } from '../components/suggest';
 import { checkLesson } from './checkLesson';
 import {

@@ -1,4 +1,4 @@
-import { namedEntities, namedMachines } from '../components/list';
+import { namedEntities, namedMachines } from '../components/names';
 import { faultsOfScheduler } from '../components/scheduler/schema';
 import { clusterOf, kubernetes, kubeSettings } from '../components/schema';
 import type { ClusterSpec } from '../components/spec';

@@ -1,12 +1,13 @@
+import type { Subject } from '../actions/definition';
+import type { Action } from '../actions/registry';
+import { verbOf } from '../actions/registry';
 import { HAND } from '../components/client/types';
 import { refusalOfCtl } from '../components/etcd/ctl/parseCtl';
 import { addedMembers } from '../components/etcd/names';
 import type { LabSpec } from '../components/laboratory/types';
-import type { Action } from '../components/list';
-import { namedMachines, namedProcesses, verbOf } from '../components/list';
+import { namedMachines, namedProcesses } from '../components/names';
 import type { ClusterSpec } from '../components/spec';
 import { suggestion } from '../components/suggest';
-import type { Subject } from '../components/verb';
 import { missingProcess } from './checkKube';
 import { type Finding, finding, type Path } from './findings';
 import type { Scenario, TimelineEntry } from './types';

@@ -1,6 +1,7 @@
+import type { Action } from '../actions/registry';
+import { dispatchAction } from '../actions/registry';
 import { clusterSystem, startCluster } from '../components/cluster';
 import type { ClusterScript, ClusterSystem, ClusterWorld, Parts } from '../components/contract';
-import type { Action } from '../components/list';
 import { compileCondition } from './conditions';
 import type { RunInput, UserAction } from './types';
 
@@ -17,7 +18,7 @@ export interface Compiled {
 export function compile(input: RunInput, parts: Parts): Compiled {
   const { scenario, seed, actions } = input;
   const script = scriptOf(input, parts);
-  const system = clusterSystem(script, scenario.cluster, parts);
+  const system = clusterSystem(script, scenario.cluster, parts, dispatchAction);
   const done = [...scenario.timeline, ...actions].map(({ action }) => action);
   return { system, world: startCluster(system, scenario.cluster, parts, seed, done) };
 }

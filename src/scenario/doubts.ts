@@ -1,5 +1,5 @@
+import type { Action } from '../actions/registry';
 import { ZONE } from '../components/kubelet/types';
-import type { Action } from '../components/list';
 import { type Finding, finding, type Path } from './findings';
 import type { Scenario } from './types';
 

@@ -1,5 +1,4 @@
-import { ownLanes } from '../components/names';
-import { lanes } from '../app/timeline/laneLabels';
+import { getLaneIds, ownLanes } from '../components/names';
 import { clusterOf } from '../components/schema';
 import { figureOf } from './figures';
 import type { RawDocument } from './schema';
@@ -49,7 +48,7 @@ export function normalise(raw: RawDocument): Scenario {
           ? ['raft']
           : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
     branches: raw.branches.map(branchOf),
-    lanes: raw.lanes ?? (own.length > 0 ? own : Object.keys(lanes())),
+    lanes: raw.lanes ?? (own.length > 0 ? own : getLaneIds()),
     focus: raw.focus,
   };
 }

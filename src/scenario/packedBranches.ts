@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Action } from '../components/list';
+import type { Action } from '../actions/registry';
 import { checkAction, knownIn } from './checkTimeline';
 import { type Finding, findingsOf } from './findings';
 import { endOf } from './runEnd';

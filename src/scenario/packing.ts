@@ -1,5 +1,5 @@
-import { verbOf } from '../components/list';
-import { writtenFields } from '../components/verb';
+import { writtenFields } from '../actions/definition';
+import { verbOf } from '../actions/registry';
 import type { UserAction } from './types';
 
 /**

@@ -1,5 +1,5 @@
-import type { ViewObject } from '../components/viewObject';
 import type { ClusterSpec } from '../components/spec';
+import type { ViewObject } from '../components/viewObject';
 
 /**
  * What a panel says of itself: where it may stand, and how much room it needs. The stage lays out any set of

@@ -1,7 +1,7 @@
 import { Document, isMap, isSeq } from 'yaml';
-import { verbOf } from '../components/list';
+import { writtenFields } from '../actions/definition';
+import { verbOf } from '../actions/registry';
 import { writtenDuration } from '../components/values';
-import { writtenFields } from '../components/verb';
 import type { UserAction } from './types';
 import { fileOf } from './yaml';
 

@@ -1,7 +1,6 @@
 import * as v from 'valibot';
-import { namedKinds } from '../components/names';
-import { lanes } from '../app/timeline/laneLabels';
 import { VERBS } from '../actions/registry';
+import { getLaneIds, namedKinds } from '../components/names';
 import { cluster, kubernetes } from '../components/schema';
 import {
   bilingual,
@@ -349,7 +348,7 @@ export const API_VERSION = 'orrery/v1';
 /** A leap year, in microseconds. */
 export const LONGEST = 8_784 * 3_600_000_000;
 /** Above the components' own lanes stands what the viewer does. */
-export const LANES = ['you', ...Object.keys(lanes())];
+export const LANES = ['you', ...getLaneIds()];
 const TOPICS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'cloud', 'capstone'] as const;
 
 /** An entry of the timeline: when, which verb, and the verb's own fields. */

@@ -1,5 +1,5 @@
-import type { Condition, EventPattern } from '../components/contract';
 import type { Action } from '../actions/registry';
+import type { Condition, EventPattern } from '../components/contract';
 import type { ClusterSpec } from '../components/spec';
 import type { Micros } from '../kernel/types';
 import type { FigureName } from './figures';

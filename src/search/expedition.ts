@@ -5,10 +5,11 @@ import { compile } from '../scenario/compile';
 import { outcomeOf } from '../scenario/outcome';
 import { readDocument } from '../scenario/read';
 import type { Scenario } from '../scenario/types';
-import { type Doubts, doubtsOfAll, type Failed, FEW, type Shown, shownOf } from './finds';
+import { type Doubts, doubtsOfAll, type Failed, FEW, type Shown } from './finds';
 import { MISCHIEF, type Mischief, mischiefIn } from './mischief';
 import { asDone, groundName, nameOf, simplerThan, withSetting } from './plans';
 import { checkPath, documentOf, offOf, type Search } from './question';
+import { shownOf } from './replay';
 import { type Plan, type Planned, play, type Trial } from './trials';
 
 /**

@@ -1,7 +1,5 @@
 import type { ClusterSpec } from '../components/spec';
 import type { Bilingual, Sought } from '../scenario/types';
-import * as probes from './probes';
-import { type Probe, STEADY } from './probes';
 
 /** What can be asked for: the ready questions, and the clusters in which they are asked. */
 
@@ -102,8 +100,6 @@ export interface Ready {
   /** What exactly counts. */
   readonly means: Bilingual;
   readonly ground: Ground;
-  /** Probes differ in what they remember; each is only ever given its own. */
-  readonly probe: Probe<never>;
   /** So long it has to hold, unless the sentence says otherwise. */
   readonly lasts?: string;
   /** Who has to be in the run for it. */
@@ -123,11 +119,12 @@ export interface Ready {
   readonly kinds?: readonly Kind[];
 }
 
+/** The clients that questions about writes and reads add to a cluster, and their key. */
+export const STEADY = { writer: 'steady-writer', reader: 'steady-reader', key: 'count' } as const;
+
 const steady = { loop: 'open', key: STEADY.key, timeout: '2s' };
 const WRITER = { ...steady, name: STEADY.writer, member: 'leader', every: '1s', start: '500ms' };
 const READER = { ...steady, name: STEADY.reader, member: 'any', every: '400ms', op: 'get' };
-
-export const loosely = <M>(probe: Probe<M>) => probe as unknown as Probe<never>;
 
 export const READY: readonly Ready[] = [
   {
@@ -138,7 +135,6 @@ export const READY: readonly Ready[] = [
       ko: '임기가 달라도 둘 다 자기가 리더라고 여기면 돼요.',
     },
     ground: ETCD,
-    probe: loosely(probes.twoLeaders),
   },
   {
     name: 'broken-promise',
@@ -148,7 +144,6 @@ export const READY: readonly Ready[] = [
       ko: '같은 임기에 리더가 둘이거나, 커밋된 것이 빠지거나 바뀌어요.',
     },
     ground: ETCD,
-    probe: loosely(probes.brokenPromise),
     figure: { name: 'ring', show: ['members', 'ownTerms'], fly: [{ type: 'VoteResp', first: 4 }] },
     isOfRaft: true,
     clients: [WRITER],
@@ -164,7 +159,6 @@ export const READY: readonly Ready[] = [
       ko: '어느 멤버가 그 쓰기 자리에 다른 것을 커밋했어요.',
     },
     ground: ETCD,
-    probe: loosely(probes.lostWrite),
     isOfRaft: true,
     clients: [WRITER],
   },
@@ -176,7 +170,6 @@ export const READY: readonly Ready[] = [
       ko: '보내기 전에 이미 누군가 들은 값보다 오래된 값을 돌려줘요.',
     },
     ground: ETCD,
-    probe: loosely(probes.readBackInTime),
     clients: [WRITER, READER],
     settings: {
       'cluster.etcd.readOnly': ['lease'],
@@ -191,7 +184,6 @@ export const READY: readonly Ready[] = [
       ko: '1초마다 쓰는 클라이언트가 어느 쓰기부터 그동안 “ok”를 듣지 못해요.',
     },
     ground: ETCD,
-    probe: loosely(probes.noWrite),
     lasts: '5s',
     clients: [WRITER],
   },
@@ -206,7 +198,6 @@ export const READY: readonly Ready[] = [
       ko: '리퀘스트가 들어갈 노드가 있는데도 그동안 노드를 받지 못해요.',
     },
     ground: KUBERNETES,
-    probe: loosely(probes.pendingWithRoom),
     lasts: '60s',
     document: scaledTo(6),
     setup: HALVES,
@@ -219,7 +210,6 @@ export const READY: readonly Ready[] = [
       ko: '그동안 실제로 도는 파드가 레플리카 수보다 많아요.',
     },
     ground: KUBERNETES,
-    probe: loosely(probes.tooManyPods),
     lasts: '60s',
     document: scaledTo(1),
     setup: HALVES,
@@ -232,7 +222,6 @@ export const READY: readonly Ready[] = [
       ko: '템플릿이 바뀐 디플로이먼트가 그동안 완료되지 않아요. 쿠버네티스는 10분 뒤에 그렇다고 알릴 뿐, 계속 시도해요.',
     },
     ground: KUBERNETES,
-    probe: loosely(probes.rollingOut),
     lasts: '11m',
     document: {
       ...KUBERNETES.document,
@@ -256,7 +245,6 @@ export const READY: readonly Ready[] = [
       ko: '그동안 계속 Terminating 상태예요.',
     },
     ground: KUBERNETES,
-    probe: loosely(probes.terminating),
     setup: HALVES,
     lasts: '10m',
     document: {

@@ -1,12 +1,9 @@
-import { needsKubernetes } from '../components/list';
+import { needsKubernetes } from '../components/names';
 import { nearest, suggestion } from '../components/suggest';
 import { parseDuration } from '../components/values';
 import type { Micros } from '../kernel/types';
-import { compileCondition } from '../scenario/conditions';
-import { lookUp, type PathReader, readerOf } from '../scenario/outcome';
 import type { Bilingual } from '../scenario/types';
-import { ETCD, type Ground, KUBERNETES, loosely, READY, type Ready } from './goals';
-import type { Probe } from './probes';
+import { ETCD, type Ground, KUBERNETES, READY, type Ready } from './goals';
 
 /** Sentences made of ready questions, paths, events and moments, and what is said of one that cannot be asked. */
 
@@ -23,12 +20,31 @@ export interface Goal {
 
 export interface Part {
   readonly text: string;
-  readonly probe: Probe<never>;
+  readonly criterion: Criterion;
   /** What it names that the run must have; absent = nothing. */
   readonly path?: string;
   readonly event?: string;
   readonly moment?: string;
 }
+
+type Literal = string | number | boolean;
+
+/** What a part of a sentence tests, as plain data. `compileProbe` turns it into a probe. */
+export type Criterion =
+  | { readonly kind: 'ready'; readonly name: string }
+  | { readonly kind: 'moment'; readonly name: string }
+  | {
+      readonly kind: 'event';
+      readonly type: string;
+      readonly where: Readonly<Record<string, unknown>>;
+      readonly times: number;
+    }
+  | {
+      readonly kind: 'path';
+      readonly path: string;
+      readonly sign: string;
+      readonly wanted: Literal;
+    };
 
 /** What is wrong with a sentence, or with what it is asked of. Unlike an error it keeps its fields between threads. */
 export interface Refusal {
@@ -136,16 +152,11 @@ export function parseGoal(sentence: string): Goal {
 function partOf(piece: Piece): Part {
   const { kind, name, sign, value } = piece;
   const [text, ready] = [textOf(piece), readyOf(piece)];
-  if (ready !== undefined) return { text, probe: ready.probe };
-  if (kind === 'moment' && name !== '' && value === '') {
-    const probe: Probe<never> = (_, { at }, { script }) => ({
-      near: (script.fired[name]?.at ?? Number.POSITIVE_INFINITY) <= at ? 1 : 0,
-    });
-    return { text, probe, moment: name };
-  }
+  if (ready !== undefined) return { text, criterion: { kind: 'ready', name: ready.name } };
+  if (kind === 'moment' && name !== '' && value === '')
+    return { text, criterion: { kind, name }, moment: name };
   if (kind === 'event' && name !== '') return eventPart(text, name, value.match(/\S+/g) ?? []);
-  if (kind === 'path' && value !== '')
-    return { text, path: name, probe: comparing(name, sign, literalOf(value)) };
+  if (kind === 'path' && value !== '') return parsePathPart(text, name, sign, literalOf(value));
   const names = READY.map((one) => one.name);
   const [en, ko] = meant(text, names);
   throw refused(
@@ -176,42 +187,10 @@ function eventPart(text: string, type: string, words: readonly string[]): Part {
       ],
     );
   const where = Object.fromEntries(pairs.map((pair) => [pair?.[1], literalOf(pair?.[2] ?? '')]));
-  const pattern = { type, member: null, from: null, to: null, where };
-  const probe: Probe<{ readonly count: number; readonly hasLed: true }> = (
-    before,
-    event,
-    world,
-    watched,
-  ) => {
-    const is = (wanted: typeof where) =>
-      compileCondition({ event: { ...pattern, where: wanted }, after: '' }, watched)(event, world);
-    if (!is({})) return before;
-    const count = before.memory?.count ?? 0;
-    if (is(where))
-      return { near: Math.min(1, (count + 1) / times), memory: { count: count + 1, hasLed: true } };
-    // A field that is misspelt is never there.
-    const fields = [
-      event.body,
-      ...event.notes.flatMap(({ reason, data }) => (reason === type ? data : [])),
-    ];
-    const hasLed = fields.some((one) =>
-      Object.keys(where).every((key) => lookUp(one, key) !== undefined),
-    );
-    return hasLed ? { ...before, memory: { count, hasLed } } : before;
-  };
-  return { text, probe: loosely(probe), event: type };
+  return { text, criterion: { kind: 'event', type, where, times }, event: type };
 }
 
-/** Microseconds between two readings in a laboratory, whose outcome takes long to make. */
-const SAMPLED = 500_000;
-
-/** When a path was read last, and whether it has ever led somewhere. */
-export interface Read {
-  readonly at: Micros;
-  readonly hasLed: boolean;
-}
-
-function comparing(path: string, sign: string, wanted: string | number | boolean): Probe<never> {
+function parsePathPart(text: string, path: string, sign: string, wanted: Literal): Part {
   if (/[<>]/.test(sign) && typeof wanted !== 'number')
     throw refused(
       [
@@ -220,31 +199,5 @@ function comparing(path: string, sign: string, wanted: string | number | boolean
       ],
       ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
     );
-  const readers = new WeakMap<object, PathReader>();
-  return loosely<Read>((before, event, world, watched) => {
-    const reader = readers.get(watched) ?? readerOf(path, watched);
-    readers.set(watched, reader);
-    if (!reader.isChangedBy(event)) return before;
-    const isFresh =
-      Math.floor(event.at / SAMPLED) === Math.floor((before.memory?.at ?? -1) / SAMPLED);
-    if (watched.cluster.lab !== null && isFresh) return before;
-    const value = reader.read(world, event.at);
-    const leads = value !== undefined && typeof value !== 'object';
-    const memory = { at: event.at, hasLed: leads || before.memory?.hasLed === true };
-    if (!leads) return { near: 0, memory };
-    const off = Number(value === '' ? Number.NaN : value) - Number(wanted);
-    const isSame = String(value) === String(wanted);
-    const holds = {
-      '>=': off >= 0,
-      '<=': off <= 0,
-      '>': off > 0,
-      '<': off < 0,
-      '=': isSame,
-      '!=': !isSame,
-      '~': String(value).includes(String(wanted)),
-    }[sign];
-    const is = String(value).slice(0, 200);
-    const near = holds ? 1 : Number.isNaN(off) ? 0 : 1 / (2 + Math.abs(off));
-    return { near, says: { en: `${path} is ${is}`, ko: `${path} = ${is}` }, memory };
-  });
+  return { text, criterion: { kind: 'path', path, sign, wanted }, path };
 }

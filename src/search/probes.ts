@@ -17,6 +17,7 @@ import { selects } from '../kube/labelSelectors';
 import type { Deployment, KubeObject, Node, Pod } from '../kube/types';
 import { outcomeOf } from '../scenario/outcome';
 import type { Bilingual } from '../scenario/types';
+import { STEADY } from './goals';
 
 /** What is looked for, as functions of a run's events. They keep nothing, so that a run can go on from any instant. */
 
@@ -38,9 +39,6 @@ export type Probe<M = unknown> = (
   world: ClusterWorld,
   watched: Watched,
 ) => Reading<M>;
-
-/** The clients that questions about writes and reads add to a cluster, and their key. */
-export const STEADY = { writer: 'steady-writer', reader: 'steady-reader', key: 'count' } as const;
 
 const OF_RAFT = new Set(['role', 'append', 'truncate', 'commit', 'vote']);
 

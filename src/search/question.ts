@@ -1,4 +1,4 @@
-import { happenings, needsKubernetes } from '../components/list';
+import { happenings, needsKubernetes } from '../components/names';
 import type { ClusterSpec } from '../components/spec';
 import { nearest } from '../components/suggest';
 import { writtenDuration } from '../components/values';

@@ -1,16 +1,17 @@
 import * as v from 'valibot';
+import type { Action } from '../actions/registry';
 import type { ClusterSystem, ClusterWorld, Parts, Watched } from '../components/contract';
-import type { Action } from '../components/list';
 import { writtenDuration } from '../components/values';
 import { ModelError, step } from '../kernel/step';
 import type { Micros, SimEvent } from '../kernel/types';
 import { alsoDoing, compile } from '../scenario/compile';
 import { action } from '../scenario/schema';
 import type { Bilingual, Scenario } from '../scenario/types';
+import { compileProbe, type Read } from './compileProbe';
 import type { Written } from './goals';
-import type { Goal, Read } from './grammar';
+import type { Goal } from './grammar';
 import { entryOf, type Mischief, turnOf } from './mischief';
-import type { Reading } from './probes';
+import type { Probe, Reading } from './probes';
 
 /** One run of a search: a plan is played, and judged after every event. */
 
@@ -105,6 +106,7 @@ export function play(
   parent: Trial | null,
 ): Trial {
   const watched: Watched = { cluster: scenario.cluster, parts, cuts: [] };
+  const probes = goal.parts.map(({ criterion }) => compileProbe(criterion));
   const turns = parent === null ? [] : sharedTurns(parent, plan);
   const resumed = turns.at(-1);
   let state = resumed ? acted(resumed, plan, watched) : startOf(scenario, goal, parts);
@@ -121,7 +123,7 @@ export function play(
     else if (world.step >= EVENTS)
       failure = { message: `a run of a search has at most ${EVENTS} events`, isOfModel: false };
     if (next === null || next instanceof ModelError || failure !== null) break;
-    state = judged(state, next[0], next[1], goal, watched);
+    state = judged(state, next[0], next[1], goal, probes, watched);
     const clocks = counts.clock ?? 0;
     const isDue = clocks < CLOCKS && next[1].at >= (clocks * scenario.until) / CLOCKS;
     const turned =
@@ -197,8 +199,15 @@ function acted(turn: Turn, { deeds }: Plan, watched: Watched): State {
   return state;
 }
 
-function judged(state: State, world: ClusterWorld, event: SimEvent, goal: Goal, watched: Watched) {
-  const readings = goal.parts.map(({ probe }, i) =>
+function judged(
+  state: State,
+  world: ClusterWorld,
+  event: SimEvent,
+  goal: Goal,
+  probes: readonly Probe<never>[],
+  watched: Watched,
+) {
+  const readings = probes.map((probe, i) =>
     probe(state.readings[i] ?? { near: 0 }, event, world, watched),
   );
   const mean = readings.reduce((sum, { near }) => sum + near, 0) / readings.length;

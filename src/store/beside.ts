@@ -1,4 +1,4 @@
-import type { ViewObject } from '../components/list';
+import type { ViewObject } from '../components/viewObject';
 import type { Queries } from '../player/types';
 import { Objects } from './shownObjects';
 

@@ -2,8 +2,9 @@
  * Branches of a run: what was done in each. Acting in the past makes a new one, the old future stays. Pure;
  * undo and redo are states of before, because a branch is nothing but its list of actions.
  */
+
+import type { Lang } from '../i18n/text';
 import type { BranchSpec, Scenario, UserAction } from '../scenario/types';
-import type { Lang } from './view';
 
 export interface Branch {
   /** A, B, C or D. */

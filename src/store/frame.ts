@@ -1,5 +1,5 @@
 import type { EventView } from '../components/contract';
-import type { ViewObject } from '../components/list';
+import type { ViewObject } from '../components/viewObject';
 import { type Change, patched } from '../player/patch';
 import type { Failure, Frame, RunView } from '../player/types';
 import { Objects } from './shownObjects';

@@ -1,5 +1,7 @@
 /** The few things remembered between visits. A browser that forbids storage loses only these. */
-import type { Lang, Theme, View } from './view';
+
+import type { Lang } from '../i18n/text';
+import type { Theme, View } from './view';
 
 export interface Preferences {
   readonly lang: Lang | null;

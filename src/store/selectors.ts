@@ -1,9 +1,9 @@
+import type { Entity, Scene } from '../actions/definition';
 import type { ClientView } from '../components/client/types';
 import type { EventView, TimelineView } from '../components/contract';
 import type { MemberView } from '../components/etcd/types';
-import type { ViewObject } from '../components/list';
 import type { NetworkView } from '../components/network/types';
-import type { Entity, Scene } from '../components/verb';
+import type { ViewObject } from '../components/viewObject';
 import type { Instant } from './frame';
 
 /** What the page reads out of an instant. Named and small; each says what, none says how it is drawn. */

@@ -1,4 +1,4 @@
-import type { ViewObject } from '../components/list';
+import type { ViewObject } from '../components/viewObject';
 
 /**
  * The objects on screen by their keys, in the order of the keys. A copy for each frame: there are tens of

@@ -1,8 +1,8 @@
 /** How the viewer wants to see it. Outlives a scenario; only rate, table view and choices within panels start anew. */
 
+import type { Lang } from '../i18n/text';
 import type { Rate } from '../player/pace';
 
-export type Lang = 'en' | 'ko';
 export type Theme = 'light' | 'dark' | 'projector';
 
 export interface View {

@@ -53,20 +53,23 @@ export default function WhyCard({ selection, title }: { selection: string; title
       {!isSum && sentence}
       <ul className="reasons">
         {reasons.map((reason) => (
-          <li key={`${reason.code} ${JSON.stringify(reason.values)}`} data-reason={reason.code}>
+          <li
+            key={`${reason.code} ${JSON.stringify([reason.values, reason.refusal])}`}
+            data-reason={reason.code}
+          >
             <span className={reason.holds ? 'yes' : 'no'} aria-hidden="true">
               {reason.holds ? '✓' : '✕'}
             </span>
             <b>{reason.values.member}</b>
             {reason.event === null ? (
-              <span>{words.reason[reason.code](reason.values)}</span>
+              <span>{words.reason[reason.code](reason.values, reason.refusal)}</span>
             ) : (
               <button
                 type="button"
                 className="row"
                 onClick={() => select(store, { kind: 'event', id: reason.event ?? 0 })}
               >
-                {words.reason[reason.code](reason.values)}
+                {words.reason[reason.code](reason.values, reason.refusal)}
               </button>
             )}
             {reason.at !== null && <time>{printTime(reason.at)}</time>}

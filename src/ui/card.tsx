@@ -1,8 +1,8 @@
 import { type ReactNode, useCallback, useState } from 'react';
+import type { Process } from '../actions/definition';
 import type { ChartTransitionView, ChartView, EventView } from '../components/contract';
 import type { Appearance } from '../components/etcd/types';
-import type { ViewObject } from '../components/list';
-import type { Process } from '../components/verb';
+import type { ViewObject } from '../components/viewObject';
 import { recentEvents } from '../store/selectors';
 import { select } from '../store/store';
 import { useAnswer, useIsStill, useMoment } from './asking';

@@ -1,5 +1,5 @@
-import type { Process } from '../components/verb';
-import type { Lang } from '../store/view';
+import type { Process } from '../actions/definition';
+import type { Lang } from '../i18n/text';
 
 /** Words of the inspector's newer parts. Names of events, guards and entities are the run's own. */
 interface InspectorTexts {

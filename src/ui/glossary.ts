@@ -1,5 +1,5 @@
+import type { Lang } from '../i18n/text';
 import type { LessonStep, Topic } from '../scenario/types';
-import type { Lang } from '../store/view';
 import type { Segment } from './narration';
 
 /**

@@ -1,4 +1,4 @@
-import type { Lang } from '../store/view';
+import type { Lang } from '../i18n/text';
 import { useOrreryState } from './orrery';
 import { en, type TextKey } from './texts/en';
 import { ko } from './texts/ko';

@@ -1,7 +1,7 @@
-import { isParticle, particleAfter, readingOf } from '../components/korean';
+import { isParticle, particleAfter, readingOf } from '../i18n/korean';
+import type { Lang } from '../i18n/text';
 import type { FactValue } from '../player/types';
 import type { LessonStep, Variant } from '../scenario/types';
-import type { Lang } from '../store/view';
 
 /**
  * A sentence of the lesson with the facts of this run put in. Pure: the component only prints segments.

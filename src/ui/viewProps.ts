@@ -1,5 +1,5 @@
-import type { ViewObject } from '../components/viewObject';
 import type { FlightView } from '../components/network/types';
+import type { ViewObject } from '../components/viewObject';
 import type { ObjectSource, Size, Variant } from '../scenario/panel';
 import type { Bilingual } from '../scenario/types';
 

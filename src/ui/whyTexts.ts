@@ -1,7 +1,8 @@
-import type { Values } from '../components/explanation';
-import { type Particle, withParticle } from '../components/korean';
+import type { FilterRefusal, Values } from '../components/explanation';
+import { sayRefusal } from '../explain/refusalWords';
+import { type Particle, withParticle } from '../i18n/korean';
+import type { Lang } from '../i18n/text';
 import type { Queries } from '../player/types';
-import type { Lang } from '../store/view';
 
 type Explanation = NonNullable<Queries['explain']['answer']>;
 
@@ -20,7 +21,9 @@ interface WhyTexts {
   readonly noLeaderTitle: string;
   readonly nothing: string;
   readonly sentence: Readonly<Record<Explanation['code'], (v: Values) => string>>;
-  readonly reason: Readonly<Record<Explanation['reasons'][number]['code'], (v: Values) => string>>;
+  readonly reason: Readonly<
+    Record<Explanation['reasons'][number]['code'], (v: Values, refusal?: FilterRefusal) => string>
+  >;
 }
 
 const roleEn: Readonly<Record<string, string>> = {
@@ -30,6 +33,10 @@ const roleEn: Readonly<Record<string, string>> = {
   leader: 'leader',
 };
 const range = ({ from, to }: Values) => (from === to ? `${from}` : `${from}–${to}`);
+
+function describeRefusal(refusal: FilterRefusal | undefined, lang: Lang): string {
+  return refusal === undefined ? '' : sayRefusal(refusal, lang);
+}
 
 const en: WhyTexts = {
   chain: 'Chain',
@@ -190,8 +197,8 @@ const en: WhyTexts = {
     noMajority: (v) => `reaches ${v.count} of the ${v.needed} needed`,
     learnerOnly: () => 'may not campaign',
     total: (v) => `${v.total}: ${v.parts}`,
-    failsNext: (v) => `besides, ${v.en}`,
-    filteredOut: (v) => String(v.en),
+    failsNext: (_, refusal) => `besides, ${describeRefusal(refusal, 'en')}`,
+    filteredOut: (_, refusal) => describeRefusal(refusal, 'en'),
     saidLast: (v) => String(v.message),
     containerWaits: (v) => [v.reason, v.message].filter((part) => part !== '').join(': '),
     containerEnded: (v) => `ended with exit code ${v.exitCode}: ${v.reason}`,
@@ -387,8 +394,8 @@ const ko: WhyTexts = {
     noMajority: (v) => `닿는 멤버 ${v.count}, 필요한 수 ${v.needed}`,
     learnerOnly: () => '선거에 나설 수 없음',
     total: (v) => `${v.total}점: ${v.parts}`,
-    failsNext: (v) => `그 밖에도 ${v.ko}`,
-    filteredOut: (v) => String(v.ko),
+    failsNext: (_, refusal) => `그 밖에도 ${describeRefusal(refusal, 'ko')}`,
+    filteredOut: (_, refusal) => describeRefusal(refusal, 'ko'),
     saidLast: (v) => String(v.message),
     containerWaits: (v) => [v.reason, v.message].filter((part) => part !== '').join(': '),
     containerEnded: (v) => `종료 코드 ${v.exitCode}: ${v.reason}`,

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import type { Action } from '../../src/actions/registry';
 import { createSession } from '../../src/app/playback/session';
 import { linkOf } from '../../src/app/sharing/address';
-import type { Action } from '../../src/components/list';
 import { formatLink, parseLink } from '../../src/link/link';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { unpackBranches } from '../../src/scenario/packedBranches';

@@ -1,5 +1,5 @@
 import type { EventView, TimelineView } from '../../src/components/contract';
-import type { ViewObject } from '../../src/components/list';
+import type { ViewObject } from '../../src/components/viewObject';
 import type {
   Frame,
   Move,
@@ -145,7 +145,8 @@ export class FixturePlayer implements Player {
       completions: [],
       timeline: tenEvents,
       lesson: lessonAnswer,
-      fingerprint: { fingerprint: '0123abcd' },
+      fingerprint: { fingerprint: 't0123abcd' },
+      proof: { found: 't0123abcd', ok: true },
       operation: null,
       lanes: { at: 0, names: [], copies: [], lease: null },
       recorded: null,

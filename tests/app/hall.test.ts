@@ -8,6 +8,7 @@ import { texts } from '../../src/components/etcd/page/raftTexts';
 import { layoutGround, layoutRing } from '../../src/components/etcd/page/ringLayout';
 import { isOnWords } from '../../src/components/etcd/page/ringMembers';
 import { readWorld } from '../../src/components/etcd/page/world';
+import { describeConsequence } from '../../src/explain/consequenceTexts';
 import { formatLink } from '../../src/link/link';
 import { parseScenario } from '../../src/scenario/yaml';
 import { hasScenes } from '../../src/store/steps';
@@ -225,8 +226,8 @@ it('after a machine is deleted, each press leads to what followed, and that is s
       .poll(() => store.getState().instant.at, { interval: 5, timeout: 30_000 })
       .not.toBe(before);
     const all = await session.query('consequences', { after: 32e6, workload: '' });
-    const said = all.find(({ at }) => at === store.getState().instant.at)?.text;
-    expect(said?.en).toMatch(en);
-    expect(said?.ko).toMatch(ko);
+    const said = all.find(({ at }) => at === store.getState().instant.at);
+    expect(said && describeConsequence(said, 'en')).toMatch(en);
+    expect(said && describeConsequence(said, 'ko')).toMatch(ko);
   }
 });

@@ -15,7 +15,7 @@ import { resolve } from '../../src/app/sharing/resolve';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { judgeAndTell } from '../../src/components/laboratory/checker/judge';
 import { readHistories } from '../../src/components/laboratory/checker/parseHistory';
-import { diagnose, findPod, listPods } from '../../src/components/scheduler/pending/diagnosis';
+import { diagnose, findPod, listPods } from '../../src/explain/pending/diagnosis';
 import { follow, lead, newSecret, roomOf, type Showing } from '../../src/following/classProtocol';
 import { encodePayload, parseLink } from '../../src/link/link';
 import { historyOf } from '../../src/player/history';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { particleAfter, readingOf } from '../../src/components/korean';
+import { particleAfter, readingOf } from '../../src/i18n/korean';
 import type { LessonStep } from '../../src/scenario/types';
 import {
   chooseVariant,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Action } from '../../src/actions/registry';
 import { iframeOf, markdownOf } from '../../src/app/sharing/ShareDialog';
 import { hasChanges, reachOf, sharedLink } from '../../src/app/sharing/sharedLink';
-import type { Action } from '../../src/components/list';
 import { formatLink, type Link, parseLink } from '../../src/link/link';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { withActions } from '../../src/scenario/savedFile';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { MemberView } from '../../src/components/etcd/types';
-import type { ViewObject } from '../../src/components/list';
+import type { ViewObject } from '../../src/components/viewObject';
 import { encodePayload } from '../../src/link/link';
 import { expect, open, test } from './support/test';
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { largeDump } from '../../src/cli/bench/largeDump';
-import { yamlLines } from '../../src/components/scheduler/pending/dumpText';
-import { EXAMPLE_LINE } from '../../src/components/scheduler/pending/exampleDump';
+import { yamlLines } from '../../src/explain/pending/dumpText';
+import { EXAMPLE_LINE } from '../../src/explain/pending/exampleDump';
 import { expect, expectAccessible, open, test } from './support/test';
 
 const sentence = (page: Page) => page.locator('.wp .home-say');

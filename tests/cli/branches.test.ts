@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import type { Action } from '../../src/actions/registry';
 import { loadInput } from '../../src/cli/input';
-import type { Action } from '../../src/components/list';
 import { formatLink, type LinkView } from '../../src/link/link';
 import { packBranches } from '../../src/scenario/packing';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sim } from '../../src/cli/sim';
-import { EXAMPLE_LINE, exampleDump } from '../../src/components/scheduler/pending/exampleDump';
+import { EXAMPLE_LINE, exampleDump } from '../../src/explain/pending/exampleDump';
 
 async function explain(args: readonly string[], input: string) {
   const said: string[] = [];

@@ -1,17 +1,15 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
+import { type AnyVerb, writtenFields } from '../../src/actions/definition';
+import { type Action, VERBS, verbOf } from '../../src/actions/registry';
+import { kindOf } from '../../src/components/machines';
 import {
-  type Action,
+  getLaneIds,
   happenings,
-  lanes,
   namedEntities,
   namedKinds,
   ownLanes,
-  VERBS,
-  verbOf,
-} from '../../src/components/list';
-import { kindOf } from '../../src/components/machines';
-import { type AnyVerb, writtenFields } from '../../src/components/verb';
+} from '../../src/components/names';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { checkAction, knownIn } from '../../src/scenario/checkTimeline';
 import { unpackActions } from '../../src/scenario/packedBranches';
@@ -140,7 +138,7 @@ describe('what components name', () => {
     short.complete();
     for (const run of [...runs, short]) {
       expect(run.length).toBeGreaterThan(0);
-      const known = ['you', ...Object.keys(lanes()), ...ownLanes(run.input.scenario.cluster)];
+      const known = ['you', ...getLaneIds(), ...ownLanes(run.input.scenario.cluster)];
       const told = new Set([...run.all()].map((event) => run.view(event).lane));
       expect(known).toEqual(expect.arrayContaining([...told]));
     }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Process } from '../../src/actions/definition';
+import { type Action, offersOf } from '../../src/actions/registry';
 import type { SimPart } from '../../src/components/contract';
-import { type Action, offersOf } from '../../src/components/list';
 import { machinesOf } from '../../src/components/machines';
-import type { Process } from '../../src/components/verb';
 import type { Component } from '../../src/kernel/types';
 import { History } from '../../src/player/history';
 import { checkAction } from '../../src/scenario/checkTimeline';

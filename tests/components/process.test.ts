@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import type { Process, Scene } from '../../src/actions/definition';
+import { offersOf, verbOf } from '../../src/actions/registry';
 import type { ClusterWorld } from '../../src/components/contract';
-import { offersOf, verbOf } from '../../src/components/list';
 import { aroundOf } from '../../src/components/machines';
-import type { Process, Scene } from '../../src/components/verb';
 import { Roster } from '../../src/kernel/roster';
 import { checkAction } from '../../src/scenario/checkTimeline';
 

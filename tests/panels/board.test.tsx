@@ -15,12 +15,12 @@ import { Matrix, sayCell } from '../../src/components/scheduler/page/board/Matri
 import { Packing } from '../../src/components/scheduler/page/board/Packing';
 import { marksOf, planOf } from '../../src/components/scheduler/page/board/packingMarks';
 import { QueueStrip } from '../../src/components/scheduler/page/board/QueueStrip';
-import { printAmount } from '../../src/components/scheduler/refusalWords';
 import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
 import { tuned } from '../../src/components/scheduler/schedulerConfig';
 import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
 import { profileOf } from '../../src/components/scheduler/sim/profile';
 import type { Review } from '../../src/components/scheduler/types';
+import { printAmount } from '../../src/explain/refusalWords';
 import { milliValueOf, unitsOf } from '../../src/kube/quantity';
 import type { KubeObject, Pod } from '../../src/kube/types';
 import { InProcessPlayer } from '../../src/player/inProcess';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../src/components/list';
+import type { Action } from '../../src/actions/registry';
 import { type DiskRow, disksAt } from '../../src/components/storage/diskScenery';
 import { layoutDisks, sheets } from '../../src/components/storage/page/DisksFigure';
 import { deletionOf, shownRows } from '../../src/components/storage/page/DisksPanel';

@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../src/components/list';
+import type { Action } from '../../src/actions/registry';
 import { canonicalJson } from '../../src/kernel/json';
 import { runUntil } from '../../src/kernel/run';
 import { InProcessPlayer } from '../../src/player/inProcess';
-import { fingerprintOf } from '../../src/player/inquiry';
 import { judge, outcomeOf } from '../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
@@ -79,8 +78,8 @@ describe('seeking', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: history.length }), (step) => {
         const { system, world } = compiled(input);
-        expect(fingerprintOf(history.worldAt(step))).toBe(
-          fingerprintOf(runUntil(system, world, { step })),
+        expect(canonicalJson(history.worldAt(step))).toBe(
+          canonicalJson(runUntil(system, world, { step })),
         );
       }),
     );

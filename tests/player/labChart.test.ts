@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { Action } from '../../src/actions/registry';
 import type { ChartView } from '../../src/components/contract';
 import type { LaneView } from '../../src/components/laboratory/laneView';
-import type { Action } from '../../src/components/list';
 import { drawInteger } from '../../src/kernel/draw';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import type { Scenario, UserAction } from '../../src/scenario/types';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import type { Action } from '../../src/actions/registry';
 import type { EventView } from '../../src/components/contract';
-import type { Action } from '../../src/components/list';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import type { UserAction } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';

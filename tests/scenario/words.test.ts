@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isParticle } from '../../src/components/korean';
+import { isParticle } from '../../src/i18n/korean';
 import { placeholders } from '../../src/scenario/checkLesson';
 import type { Bilingual, LessonStep, RunTest } from '../../src/scenario/types';
 import { TERMS } from '../../src/ui/glossary';

@@ -1,12 +1,13 @@
+import { verbOf } from '../../src/actions/registry';
 import { decode } from '../../src/components/apiserver/sim/etcd';
+import type { Deed } from '../../src/components/dispatch';
 import { membersIn } from '../../src/components/etcd/members';
 import { keysAt, prefixInterval } from '../../src/components/etcd/mvcc/keys';
+import { spoken } from '../../src/components/kubectl/speaker';
 import type { KubectlState, Running, Speaker } from '../../src/components/kubectl/types';
-import { spoken } from '../../src/components/kubectl/verbs';
-import { processKinds, verbOf } from '../../src/components/list';
 import { aroundOf } from '../../src/components/machines';
+import { processKinds } from '../../src/components/names';
 import type { ClusterSpec } from '../../src/components/spec';
-import type { Deed } from '../../src/components/verb';
 import { step } from '../../src/kernel/step';
 import type { Component, SimEvent } from '../../src/kernel/types';
 import type { ApiResponse } from '../../src/kube/api';

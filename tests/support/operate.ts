@@ -1,6 +1,6 @@
-import { viewEvent } from '../../src/components/observe';
 import { runUntil } from '../../src/kernel/run';
 import type { SimEvent } from '../../src/kernel/types';
+import { viewEvent } from '../../src/player/viewEvent';
 import { outcomeOf } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
 import { compiled, watchedOf } from './parts';

@@ -1,4 +1,4 @@
-import type { Deed } from '../../src/components/verb';
+import type { Deed } from '../../src/components/dispatch';
 import type { KubeCluster } from './kubeCluster';
 
 /** Random faults for a whole cluster. */

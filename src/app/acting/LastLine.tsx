@@ -1,9 +1,9 @@
+import type { Action } from '../../actions/registry';
+import { verbOf } from '../../actions/registry';
 import type { ClientView, OperationView } from '../../components/client/types';
 import { HAND } from '../../components/client/types';
 import type { EventView, TimelineView } from '../../components/contract';
 import type { Command } from '../../components/kubectl/types';
-import type { Action } from '../../components/list';
-import { verbOf } from '../../components/list';
 import type { UserAction } from '../../scenario/types';
 import { obstacleToActing } from '../../store/acting';
 import { clientOf } from '../../store/selectors';

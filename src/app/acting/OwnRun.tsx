@@ -1,5 +1,6 @@
 import { useRef } from 'react';
-import { type Action, tellAction, tellActions } from '../../components/list';
+import { type Action, tellAction, tellActions } from '../../actions/registry';
+import { describeConsequence } from '../../explain/consequenceTexts';
 import { ownDeeds } from '../../store/store';
 import { secondLang } from '../../store/view';
 import { useAnswer, useBranch, useIsStill } from '../../ui/asking';
@@ -72,16 +73,16 @@ function useFollowed(branch: string): { en: string; ko: string } | null {
     return all?.findLast((one) => Math.min(one.at, end.at) <= at && one.at > deed) ?? null;
   });
   if (newest === null) return null;
-  const { since, text } = newest;
+  const { since, summaries } = newest;
   const own = ownDeeds(store.getState()).map(({ action }) => JSON.stringify(action));
   // Components know no list of verbs; whatever a run has done is one of them.
   const deeds = (newest.deeds as readonly Action[]).filter(
     (one) => !own.includes(JSON.stringify(one)),
   );
-  if (deeds.length === 0 && text.en === '') return null;
+  if (deeds.length === 0 && summaries.length === 0) return null;
   const tell = (lang: 'en' | 'ko') => {
     const done = deeds.length > 0 ? texts[lang].meanwhile(tellActions(deeds, lang)) : '';
-    return `${printTime(since)} · ${done} ${text[lang]}`.trim();
+    return `${printTime(since)} · ${done} ${describeConsequence(newest, lang)}`.trim();
   };
   return { en: tell('en'), ko: tell('ko') };
 }

@@ -1,8 +1,8 @@
 import type { FormEvent } from 'react';
 import { useId, useState } from 'react';
+import { CLIENT_TIMEOUT } from '../../actions/definition';
+import type { Action } from '../../actions/registry';
 import { HAND } from '../../components/client/types';
-import type { Action } from '../../components/list';
-import { CLIENT_TIMEOUT } from '../../components/verb';
 import { obstacleToActing } from '../../store/acting';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { texts } from './texts';

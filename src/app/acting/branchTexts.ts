@@ -1,10 +1,10 @@
-import { withParticle } from '../../components/korean';
-import { type Action, tellActions } from '../../components/list';
+import { type Action, tellActions } from '../../actions/registry';
+import { withParticle } from '../../i18n/korean';
+import type { Lang } from '../../i18n/text';
 import { canonicalJson, isSameJson } from '../../kernel/json';
 import type { RunInput, Scenario, UserAction } from '../../scenario/types';
 import type { Branch, Deed } from '../../store/branches';
 import type { State } from '../../store/store';
-import type { Lang } from '../../store/view';
 
 interface BranchTexts {
   readonly branches: string;

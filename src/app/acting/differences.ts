@@ -1,6 +1,6 @@
-import type { ViewObject } from '../../components/list';
+import type { ViewObject } from '../../components/viewObject';
+import type { Lang } from '../../i18n/text';
 import type { Objects } from '../../store/shownObjects';
-import type { Lang } from '../../store/view';
 import { texts } from './branchTexts';
 
 /** What two branches of a Kubernetes run differ in, as whoever runs the cluster would ask: revisions and leases always do. */

@@ -1,7 +1,7 @@
-import { RULE_WORDS } from '../../components/etcd/ruleWords';
 import type { Consistency, RuleName } from '../../components/etcd/types';
+import { RULE_WORDS } from '../../i18n/ruleWords';
+import type { Lang } from '../../i18n/text';
 import type { Obstacle } from '../../store/acting';
-import type { Lang } from '../../store/view';
 
 interface ActingTexts {
   readonly bar: string;

@@ -1,6 +1,6 @@
+import type { Entity, Offer, Tool } from '../../actions/definition';
+import { offersOf } from '../../actions/registry';
 import type { MemberView } from '../../components/etcd/types';
-import { offersOf } from '../../components/list';
-import type { Entity, Offer, Tool } from '../../components/verb';
 import { leaderOf, memberOf, membersOf, sceneOf } from '../../store/selectors';
 import { stagedPanels } from '../../store/shownPanels';
 import type { State } from '../../store/store';

@@ -1,4 +1,5 @@
 import { createRef, useEffect, useMemo, useRef, useState } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { LinkView } from '../../link/link';
 import type { QuestionAnswer } from '../../player/types';
 import { createPlayer } from '../../player/workerPlayer';
@@ -6,7 +7,6 @@ import { type Finding, finding } from '../../scenario/findings';
 import type { Bilingual, Question, Scenario } from '../../scenario/types';
 import { AskError, parseGoal } from '../../search/grammar';
 import { changeView, createOrreryStore, type State } from '../../store/store';
-import type { Lang } from '../../i18n/text';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
 import { doubtsOfDocument, doubtsOfRun } from '../notices/runDoubts';
 import { browserClock } from '../playback/drawingLoop';

@@ -1,8 +1,9 @@
 import * as v from 'valibot';
 import type { FollowState, Tally } from '../../following/classProtocol';
 import { count, showingSchema } from '../../following/showingSchema';
+import type { Lang } from '../../i18n/text';
 import { readGuesses } from '../../store/guesses';
-import type { Lang, Theme } from '../../store/view';
+import type { Theme } from '../../store/view';
 import { OPEN, type Shown } from './showing';
 import { kept } from './tabMemory';
 

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
+import { CLIENT_TIMEOUT } from '../../actions/definition';
+import type { Action } from '../../actions/registry';
 import { HAND } from '../../components/client/types';
-import type { Action } from '../../components/list';
-import { CLIENT_TIMEOUT } from '../../components/verb';
 import type { Tool } from '../../player/types';
 import { checkAction, knownIn } from '../../scenario/checkTimeline';
 import { openEditorFor } from '../../store/editing';

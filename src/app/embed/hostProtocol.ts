@@ -1,6 +1,7 @@
 import * as v from 'valibot';
+import type { Lang } from '../../i18n/text';
 import type { Guess } from '../../store/guesses';
-import type { Lang, Theme } from '../../store/view';
+import type { Theme } from '../../store/view';
 
 /** What a page and the Orrery in its frame say to each other (docs/embedding.md). Pure: no window is known here. */
 

@@ -1,11 +1,11 @@
 import type { ComponentType } from 'react';
+import type { Lang } from '../../i18n/text';
 import { Film, type Shot } from '../../player/paced';
 import type { QuestionAnswer } from '../../player/types';
 import type { Figure, FigureName } from '../../scenario/figures';
 import { figureOf } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
 import type { Scenario } from '../../scenario/types';
-import type { Lang } from '../../i18n/text';
 import { chooseFrom, type Facts, plainText, renderNarration } from '../../ui/narration';
 import type { Orrery } from '../../ui/orrery';
 import type { FigureProps } from '../../ui/viewProps';

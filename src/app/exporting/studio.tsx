@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import type { Still } from './stillPicture';
 
 /** Where things are drawn that are only to become files. The viewer's page does not move for it. */

@@ -1,5 +1,5 @@
-import { panelOf } from '../../scenario/panels';
 import type { Lang } from '../../i18n/text';
+import { panelOf } from '../../scenario/panels';
 import { later } from '../../ui/later';
 import type { Orrery } from '../../ui/orrery';
 import { NUMBERS_LOADERS } from '../../views/figureLoaders';

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { happenings } from '../../components/list';
+import { happenings } from '../../components/names';
 import type { Reply, Request } from '../../player/wire';
 import { newWorker } from '../../player/workerPlayer';
 import { READY, type Written } from '../../search/goals';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { RULE_WORDS } from '../../components/etcd/ruleWords';
+import { RULE_WORDS } from '../../i18n/ruleWords';
 import { KINDS, RULES } from '../../scenario/schema';
 import { ruleOffWords, settingName } from '../../search/finds';
 import { mischiefIn } from '../../search/mischief';

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { memberName } from '../../components/etcd/members';
+import type { Lang } from '../../i18n/text';
 import type { QuestionAnswer } from '../../player/types';
 import type { Question } from '../../scenario/types';
 import { type Guess, isRight } from '../../store/guesses';
-import type { Lang } from '../../store/view';
 import {
   chooseFrom,
   type Facts,

@@ -1,5 +1,6 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
 import type { Values } from '../../components/explanation';
+import { sayRefusal } from '../../explain/refusalWords';
 import type { Queries } from '../../player/types';
 import type { Size } from '../../scenario/panel';
 import { obstacleToActing } from '../../store/acting';
@@ -136,7 +137,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
         )}
         {reason !== null && (
           <p>
-            {reason.who} {why.reason[reason.code](reason.values)}
+            {reason.who} {why.reason[reason.code](reason.values, reason.refusal)}
           </p>
         )}
         {term !== null && (
@@ -172,7 +173,11 @@ function reasonOf(reasons: Reasons, name: string) {
   const main = reasons.find(({ values }) => values.member === name) ?? reasons[0];
   if (main === undefined) return null;
   const same = reasons.filter(({ code }) => code === main.code);
-  const isAlike = new Set(same.map(({ values: { member: _, ...rest } }) => JSON.stringify(rest)));
+  const isAlike = new Set(
+    same.map(({ values: { member: _, ...rest }, refusal }) =>
+      JSON.stringify([rest, refusal && sayRefusal(refusal, 'en')]),
+    ),
+  );
   const who =
     isAlike.size === 1
       ? same
@@ -180,7 +185,7 @@ function reasonOf(reasons: Reasons, name: string) {
           .sort()
           .join(', ')
       : String(main.values.member ?? name);
-  return { who, code: main.code, values: main.values };
+  return { who, code: main.code, values: main.values, refusal: main.refusal };
 }
 
 const CARD = { width: 320, height: 144, away: 44, edge: 32 };

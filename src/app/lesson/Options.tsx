@@ -1,9 +1,9 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { QuestionAnswer } from '../../player/types';
 import type { Figure } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
 import { type Guess, isRight } from '../../store/guesses';
-import type { Lang } from '../../i18n/text';
 import { chooseFrom, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { rectOf } from '../../ui/size';

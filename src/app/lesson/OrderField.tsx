@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { OrderOption } from '../../scenario/types';
 import type { Guess } from '../../store/guesses';
-import type { Lang } from '../../store/view';
 import { type Facts, plainText, renderNarration } from '../../ui/narration';
 import { texts } from './questions';
 

@@ -1,8 +1,8 @@
 import './question.css';
 import { useState } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { ChoiceOption } from '../../scenario/types';
 import type { Guess } from '../../store/guesses';
-import type { Lang } from '../../i18n/text';
 import { lessonCommandFor, useKeyboard } from '../../ui/keymap';
 import { part } from '../../ui/later';
 import { type Facts, renderNarration } from '../../ui/narration';

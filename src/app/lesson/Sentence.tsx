@@ -1,5 +1,6 @@
+import type { Lang } from '../../i18n/text';
 import type { Bilingual } from '../../scenario/types';
-import { type Lang, secondLang } from '../../store/view';
+import { secondLang } from '../../store/view';
 import { useSayIn } from '../../ui/i18n';
 import { type Facts, renderNarration, type Segment } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';

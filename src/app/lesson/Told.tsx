@@ -1,6 +1,7 @@
 import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { Clause, LessonStep, Topic } from '../../scenario/types';
-import { type Lang, secondLang } from '../../store/view';
+import { secondLang } from '../../store/view';
 import { termsBefore, termsIn, withTerms } from '../../ui/glossary';
 import { part } from '../../ui/later';
 import {

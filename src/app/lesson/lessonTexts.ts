@@ -1,4 +1,5 @@
-import type { Lang, Theme } from '../../store/view';
+import type { Lang } from '../../i18n/text';
+import type { Theme } from '../../store/view';
 
 /** Words of the lesson's page. */
 interface LessonTexts {

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { Question } from '../../scenario/types';
 import { type Guess, type Guesses, openQuestion, revealAt } from '../../store/guesses';
 import type { Session } from '../../store/services/session';
 import { lessonStepAt, nextStop } from '../../store/steps';
 import { isTold, type Store } from '../../store/store';
-import type { Lang } from '../../i18n/text';
 import { useOrreryState } from '../../ui/orrery';
 
 /** Which questions concern the moment on screen: one that waits, guesses that wait for the run, verdicts. */

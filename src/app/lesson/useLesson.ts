@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { Bilingual, LessonStep } from '../../scenario/types';
 import { lessonStepAt, nextStop, previousStop } from '../../store/steps';
 import { horizonOf, isTold } from '../../store/store';
-import type { Lang } from '../../store/view';
 import { termsBefore, withTerms } from '../../ui/glossary';
 import { chooseVariant, type Facts, renderNarration, type Segment } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';

@@ -1,6 +1,6 @@
-import { withParticle } from '../../components/korean';
+import { withParticle } from '../../i18n/korean';
+import type { Lang } from '../../i18n/text';
 import type { Future } from '../../player/types';
-import type { Lang } from '../../store/view';
 import { printDuration } from '../../ui/narration';
 
 /** Words of a lesson's what-if, and the sentences that are made of them from what the two runs did. */

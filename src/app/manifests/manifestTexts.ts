@@ -1,4 +1,4 @@
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 
 const objects = (count: number) => `${count} ${count === 1 ? 'object' : 'objects'}`;
 

@@ -1,7 +1,7 @@
 import './notices.css';
 import { useState } from 'react';
-import type { Clamp, Mismatch, Notice } from '../../store/place';
 import type { Lang } from '../../i18n/text';
+import type { Clamp, Mismatch, Notice } from '../../store/place';
 import { useSay } from '../../ui/i18n';
 import { isServerThere } from '../../ui/later';
 import { printTime } from '../../ui/narration';

@@ -1,16 +1,17 @@
 import { unmodelledIn } from '../../components/unmodelled';
+import { GAP_TRANSLATIONS } from '../../explain/unmodelledTexts';
+import type { Lang } from '../../i18n/text';
 import { gapsOf } from '../../player/gaps';
 import type { LessonDoubt, Player } from '../../player/types';
 import { doubtsOf } from '../../scenario/doubts';
 import type { Scenario } from '../../scenario/types';
 import type { Run } from '../../store/shownRun';
-import type { Lang } from '../../i18n/text';
 
 /** What can be told of a document without running it. */
 export function doubtsOfDocument(scenario: Scenario, lang: Lang): LessonDoubt[] {
   return [
     ...doubtsOf(scenario),
-    ...unmodelledIn(scenario, lang).map((one) => ({ ...one, atKey: false })),
+    ...unmodelledIn(scenario, GAP_TRANSLATIONS[lang]).map((one) => ({ ...one, atKey: false })),
   ];
 }
 

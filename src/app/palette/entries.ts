@@ -1,8 +1,8 @@
 import { FLAG_NAMES } from '../../components/apiserver/commandLine';
 import { WORKLOAD } from '../../components/apiserver/names';
 import { MANAGER_FLAGS } from '../../components/controllers/flagNames';
-import { findable } from './findable';
 import { extending, STRATEGIES } from '../../components/scheduler/schedulerConfig';
+import type { Lang } from '../../i18n/text';
 import { RATES } from '../../player/pace';
 import type { Panel } from '../../scenario/panel';
 import { PANELS, type PanelName } from '../../scenario/panels';
@@ -16,7 +16,6 @@ import { namedPanels, sharePlace } from '../../store/shownPanels';
 import { hasScenes } from '../../store/steps';
 import { changeView, horizonOf, ownDeeds, type State, type Store } from '../../store/store';
 import type { Theme, View } from '../../store/view';
-import type { Lang } from '../../i18n/text';
 import { TERMS } from '../../ui/glossary';
 import { capsOf } from '../../ui/keyCaps';
 import type { Command } from '../../ui/keymap';
@@ -24,6 +23,7 @@ import { chooseVariant, plainText, printTime, renderNarration } from '../../ui/n
 import { shownChain } from '../inspector/walking';
 import { placeOf } from '../lesson/segments';
 import { type Entry, same, search } from './entry';
+import { findable } from './findable';
 import { makingEntries } from './makingEntries';
 import { deedEntries } from './paletteDeeds';
 import { type Example, texts } from './paletteTexts';

@@ -1,7 +1,7 @@
+import type { Offer, Scene } from '../../actions/definition';
 import { offersOf } from '../../actions/registry';
 import { PRESETS, presetActions } from '../../components/network/page/presets';
 import { texts as networkTexts } from '../../components/network/page/texts';
-import type { Offer, Scene } from '../../actions/definition';
 import type { Entry } from './entry';
 
 /** What can be done to the run at this moment, one line for each deed; what makes no sense now is absent. */

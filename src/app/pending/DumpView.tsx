@@ -6,10 +6,11 @@ import {
   useLink,
 } from '../../components/scheduler/page/board/FailedMessage';
 import { Matrix } from '../../components/scheduler/page/board/Matrix';
-import type { Diagnosis } from '../../components/scheduler/pending/diagnosis';
-import { recognise } from '../../components/scheduler/pending/failedLine';
-import { meaningOf } from '../../components/scheduler/pending/knownReasons';
-import type { Change } from '../../components/scheduler/pending/menders';
+import type { Fragment, Wording } from '../../components/scheduler/types';
+import type { Diagnosis } from '../../explain/pending/diagnosis';
+import { recognise } from '../../explain/pending/failedLine';
+import { meaningOf } from '../../explain/pending/knownReasons';
+import type { Change } from '../../explain/pending/menders';
 import {
   countsReplicas,
   FULL_DUMP,
@@ -20,9 +21,8 @@ import {
   sayReplicas,
   sayUnadvised,
   wantsFullDump,
-} from '../../components/scheduler/pending/pendingWords';
-import type { Remedy } from '../../components/scheduler/pending/remedies';
-import type { Fragment, Wording } from '../../components/scheduler/types';
+} from '../../explain/pending/pendingWords';
+import type { Remedy } from '../../explain/pending/remedies';
 import { useDesk } from './desk';
 import { Copyable, MARKS_MOST, MoreButton, Notes, useFirst } from './deskParts';
 import type { Summary } from './dumpThread';

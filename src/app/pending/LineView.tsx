@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import type { FailedLine, LineFragment } from '../../components/scheduler/pending/failedLine';
-import { type Hurdle, meaningOf, REASONS } from '../../components/scheduler/pending/knownReasons';
+import type { FailedLine, LineFragment } from '../../explain/pending/failedLine';
+import { type Hurdle, meaningOf, REASONS } from '../../explain/pending/knownReasons';
 import {
   printBetween,
   SHORT_DUMP,
   sayEviction,
   sayLineNotes,
   sayTail,
-} from '../../components/scheduler/pending/pendingWords';
+} from '../../explain/pending/pendingWords';
 import { Copyable, MARKS_MOST, Notes } from './deskParts';
 import { useWords } from './texts';
 

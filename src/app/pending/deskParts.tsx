@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import type { DumpProblem } from '../../components/scheduler/pending/dump';
+import type { DumpProblem } from '../../explain/pending/dump';
 import { useCopy } from '../../ui/useCopy';
 import { useWords } from './texts';
 

@@ -7,7 +7,7 @@ import {
   releaseIn,
   searchFor,
   withRemedies,
-} from '../../components/scheduler/pending/diagnosis';
+} from '../../explain/pending/diagnosis';
 import {
   allOf,
   type Dump,
@@ -15,11 +15,11 @@ import {
   readDump,
   releaseOf,
   type Work,
-} from '../../components/scheduler/pending/dump';
-import { type Runnable, scenarioOf } from '../../components/scheduler/pending/dumpScenario';
-import { plainText, textOfBytes } from '../../components/scheduler/pending/dumpText';
-import { type FailedLine, readLine } from '../../components/scheduler/pending/failedLine';
-import { type Replicas, replicasOf } from '../../components/scheduler/pending/remedies';
+} from '../../explain/pending/dump';
+import { type Runnable, scenarioOf } from '../../explain/pending/dumpScenario';
+import { plainText, textOfBytes } from '../../explain/pending/dumpText';
+import { type FailedLine, readLine } from '../../explain/pending/failedLine';
+import { type Replicas, replicasOf } from '../../explain/pending/remedies';
 import { versionOf } from '../../kube/release';
 
 /** The thread that holds a dump. The page hears only what it shows. */

@@ -1,5 +1,5 @@
-import type { PodState } from '../../components/scheduler/pending/diagnosis';
-import { answerTexts } from '../../components/scheduler/pending/pendingWords';
+import type { PodState } from '../../explain/pending/diagnosis';
+import { answerTexts } from '../../explain/pending/pendingWords';
 import { useOrreryState } from '../../ui/orrery';
 
 const number = (count: number) => count.toLocaleString('en');

@@ -1,5 +1,6 @@
 import './opening.css';
 import { useEffect, useRef, useState } from 'react';
+import type { Lang } from '../../i18n/text';
 import { formatLink, parseLink } from '../../link/link';
 import { holdsLink, repairLink } from '../../link/repair';
 import type { Problem } from '../../scenario/types';
@@ -7,7 +8,6 @@ import { parseScenario } from '../../scenario/yaml';
 import { BUILDER, PENDING } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
 import type { Incoming } from '../../store/view';
-import type { Lang } from '../../i18n/text';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { isManifests, SCENARIO } from '../manifests/documents';

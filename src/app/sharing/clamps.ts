@@ -61,7 +61,7 @@ async function isThere(
   { cluster, timeline }: Scenario,
   { list }: Forest,
 ): Promise<boolean> {
-  const { namedEntities, namedKinds } = await import('../../components/list');
+  const { namedEntities, namedKinds } = await import('../../components/names');
   const [kind = '', name = ''] = focus.split('/');
   const done = [...timeline, ...list.flatMap(({ actions }) => actions)].map(({ action }) => action);
   return !namedKinds().includes(kind) || namedEntities(cluster, done).includes(`${kind}/${name}`);

@@ -1,10 +1,10 @@
 import { writtenDuration } from '../../components/values';
+import type { Lang } from '../../i18n/text';
 import { endOf } from '../../scenario/runEnd';
 import type { RunInput } from '../../scenario/types';
 import { BUILDER } from '../../store/place';
 import type { Library } from '../../store/services/library';
 import { changeView, type Store } from '../../store/store';
-import type { Lang } from '../../i18n/text';
 import { later } from '../../ui/later';
 import { texts } from './texts';
 

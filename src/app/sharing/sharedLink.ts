@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
+import type { Lang } from '../../i18n/text';
 import type { Link } from '../../link/link';
-import type { Lang, Theme } from '../../store/view';
+import type { Theme } from '../../store/view';
 import { useOrrery } from '../../ui/orrery';
 
 /** What a link that is shared says: the moment or the whole run, and what the viewer wants it to carry. */

@@ -1,4 +1,4 @@
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import type { Reach } from './sharedLink';
 
 export type What = 'moment' | 'run' | 'file' | 'along';

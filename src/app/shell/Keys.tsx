@@ -1,6 +1,6 @@
 import './keys.css';
-import { changeView } from '../../store/store';
 import type { Lang } from '../../i18n/text';
+import { changeView } from '../../store/store';
 import { groupedRows, isPrinting, type KeyGroup } from '../../ui/keyCaps';
 import { everywhereRows, type KeyRow, type KeyText, lessonRows } from '../../ui/keymap';
 import { Modal } from '../../ui/Modal';

@@ -1,6 +1,6 @@
-import { withParticle } from '../../components/korean';
+import { withParticle } from '../../i18n/korean';
+import type { Lang } from '../../i18n/text';
 import type { Excess, Setting } from '../../player/bounds';
-import type { Lang } from '../../store/view';
 import { printDuration, printNumber } from '../../ui/narration';
 
 interface RunNewsTexts {

@@ -1,9 +1,9 @@
 import { memo, type ReactNode, type RefObject, useId, useLayoutEffect, useState } from 'react';
-import { lanes } from '../../components/list';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { formatSeconds } from '../../ui/axis';
 import { rectOf } from '../../ui/size';
 import { LAYERS_ABOVE, LAYERS_BELOW } from './draw';
+import { LANE_LABELS } from './laneLabels';
 import type { Layout } from './layout';
 import { eventOf, type Target } from './targets';
 import { newestEvent, texts, textWidth } from './texts';
@@ -155,7 +155,6 @@ interface LaneProps {
 /** Names of the lanes, left of them; a line of text is 12 px high like a lane. */
 export const LaneLabels = memo(function LaneLabels({ drawn, branch, lang }: LaneProps) {
   const words = texts[lang];
-  const names = lanes();
   const { frame, ghosts } = drawn;
   const { bands, axisY, veil } = frame;
   const hasBands = axisY !== null && bands.top < veil;
@@ -168,7 +167,7 @@ export const LaneLabels = memo(function LaneLabels({ drawn, branch, lang }: Lane
       )}
       {frame.lanes.map(({ lane, y }) => (
         <span key={lane} style={{ top: y - 6 }}>
-          {lane === 'you' ? words.you : (names[lane]?.[lang] ?? lane)}
+          {lane === 'you' ? words.you : (LANE_LABELS[lane]?.[lang] ?? lane)}
         </span>
       ))}
       {hasBands && (

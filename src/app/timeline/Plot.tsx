@@ -10,8 +10,8 @@ import {
   useState,
 } from 'react';
 import type { EventView, TimelineView } from '../../components/contract';
+import type { Lang } from '../../i18n/text';
 import type { SeekTarget } from '../../player/types';
-import type { Lang } from '../../store/view';
 import { pointIn } from '../../ui/size';
 import { Canvas, LaneLabels, Playhead, PreviewRing, useWidth } from './Canvas';
 import { draw } from './draw';

@@ -1,6 +1,6 @@
 import type { BandView, TimelineView } from '../../components/contract';
+import type { Lang } from '../../i18n/text';
 import type { Axis } from '../../player/pace';
-import type { Lang } from '../../store/view';
 import { formatDuration, texts, textWidth } from './texts';
 
 /** Who led when: one row while the cluster is whole, a row per side while it is cut. */

@@ -1,5 +1,5 @@
+import type { Lang } from '../../i18n/text';
 import type { BreakSpec } from '../../player/types';
-import type { Lang } from '../../store/view';
 
 type Kind = Exclude<BreakSpec['kind'], 'state'>;
 

@@ -1,6 +1,6 @@
 import { type Selection, select } from 'd3-selection';
 import type { EventShape } from '../../components/contract';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { formatTime } from '../../ui/axis';
 import { attrs, say } from '../../ui/svg';
 import type { Layout } from './layout';

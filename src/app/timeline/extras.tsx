@@ -1,5 +1,5 @@
 import { type PointerEvent, useRef } from 'react';
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { pointIn } from '../../ui/size';
 import { attrs, say } from '../../ui/svg';
 import { layerOf, round } from './draw';

@@ -1,7 +1,7 @@
 import { type CSSProperties, useEffect, useId, useState } from 'react';
 import type { EventView } from '../../components/contract';
+import type { Lang } from '../../i18n/text';
 import type { Queries } from '../../player/types';
-import type { Lang } from '../../store/view';
 import { formatTime } from '../../ui/axis';
 import type { Layout } from './layout';
 import { nameOfSign, type Sign } from './signs';

@@ -1,7 +1,7 @@
 import { max, range, rollup } from 'd3-array';
 import type { EventShape, EventView, TimelineView } from '../../components/contract';
+import type { Lang } from '../../i18n/text';
 import { type Axis, compressAxis, FOLDED_MICROS_MIN, plainAxis } from '../../player/pace';
-import type { Lang } from '../../store/view';
 import { multiplesOf, printTick, roundStep } from '../../ui/axis';
 import { type BandMark, bandMarks, rowsOf, stretches } from './bands';
 import { type GhostLane, type GhostRow, ghostEvents, ghostRows, shownGhosts } from './ghosts';

@@ -1,5 +1,5 @@
+import type { Lang } from '../../i18n/text';
 import type { Axis } from '../../player/pace';
-import type { Lang } from '../../store/view';
 import { formatTime } from '../../ui/axis';
 import { attrs } from '../../ui/svg';
 import { layerOf, round } from './draw';

@@ -1,4 +1,4 @@
-import type { Lang } from '../../store/view';
+import type { Lang } from '../../i18n/text';
 import { NO_BREAK } from '../../ui/axis';
 
 /** How it stands with a question of the lesson. */

@@ -1,4 +1,4 @@
-import type { Action } from '../../components/list';
+import type { Action } from '../../actions/registry';
 import { formatLink } from '../../link/link';
 import { packBranches } from '../../scenario/packing';
 import type { UserAction } from '../../scenario/types';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { yamlLines } from '../../components/scheduler/pending/dumpText';
+import { yamlLines } from '../../explain/pending/dumpText';
 import { openAtRest, withStand } from './browser';
 import { largeDump } from './largeDump';
 import { type Figures, rounded } from './measure';

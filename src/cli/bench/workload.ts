@@ -1,4 +1,4 @@
-import type { Action } from '../../components/list';
+import type { Action } from '../../actions/registry';
 import { readDocument } from '../../scenario/read';
 import type { RunInput, TimelineEntry } from '../../scenario/types';
 

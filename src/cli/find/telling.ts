@@ -1,4 +1,4 @@
-import { verbOf } from '../../components/list';
+import { verbOf } from '../../actions/registry';
 import { ENGINE, formatLink } from '../../link/link';
 import type { Report } from '../../search/expedition';
 import {

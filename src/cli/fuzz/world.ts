@@ -1,5 +1,5 @@
+import type { Action } from '../../actions/registry';
 import type { EtcdSpec } from '../../components/etcd/types';
-import type { Action } from '../../components/list';
 import { drawFraction, drawInteger } from '../../kernel/draw';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, TimelineEntry } from '../../scenario/types';

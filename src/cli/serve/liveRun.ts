@@ -1,5 +1,5 @@
+import type { Action } from '../../actions/registry';
 import type { ClusterSystem, ClusterWorld, Parts } from '../../components/contract';
-import type { Action } from '../../components/list';
 import { runUntil } from '../../kernel/run';
 import { nextDue } from '../../kernel/step';
 import type { Micros, SimEvent } from '../../kernel/types';

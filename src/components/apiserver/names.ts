@@ -1,6 +1,4 @@
-import type { Found, Names } from '../contract';
-import type { ListedView, NodeView, ObjectView, PodView, WorkloadView } from './objects';
-import type { ApiServerView } from './types';
+import type { Names } from '../contract';
 
 const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.apiserver.names ?? [];
 
@@ -32,20 +30,8 @@ export const apiserverNames: Names = {
     'enqueued',
     'turnedAway',
   ],
-  lanes: { api: { en: 'api', ko: 'api' } },
+  laneIds: ['api'],
   // Of etcd's own doings the roles are enough.
   ownLanes: ({ kube }) =>
     kube === null ? [] : ['api', 'controllers', 'scheduler', 'nodes', 'raft'],
-  found: {
-    apiserver: ({ id, name }: ApiServerView) => ({ id, title: { en: name, ko: name }, words: id }),
-    workload: ({ type, ...view }: WorkloadView) => object(view, type),
-    listed: (view: ListedView) => object(view, view.type),
-    pod: (view: PodView) => object(view, 'Pod'),
-    node: (view: NodeView) => object(view, 'Node'),
-  },
 };
-
-/** Several may have one name, so each says its kind. */
-function object({ id, name }: Pick<ObjectView, 'id' | 'name'>, kind: string): Found {
-  return { id, title: { en: name, ko: name }, detail: { en: kind, ko: kind }, words: id };
-}

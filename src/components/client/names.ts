@@ -1,8 +1,7 @@
 import type { Names } from '../contract';
+import type { Deed } from '../dispatch';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import type { RequestBody, ResponseBody } from '../etcd/types';
-import type { Deed } from '../verb';
-import type { ClientView } from './types';
 
 /** What clients and members say to each other. */
 const TALK: Readonly<Record<(RequestBody | ResponseBody | WatchResponseBody)['type'], true>> = {
@@ -18,14 +17,6 @@ export const clientNames: Names = {
     ],
   },
   happenings: [...Object.keys(TALK), 'answer', 'watched', 'rewatched'],
-  found: {
-    client: ({ id, name }: ClientView) => ({
-      id,
-      title: { en: name, ko: name },
-      detail: { en: 'client', ko: '클라이언트' },
-      words: id,
-    }),
-  },
 };
 
 /** Clients in whose name something is done; they exist even where the scenario does not name them. */

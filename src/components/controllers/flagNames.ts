@@ -46,3 +46,13 @@ export type ManagerFlag = (typeof MANAGER_FLAGS)[number];
 
 /** What stands behind each `--name=`. */
 export type CommandLine = { readonly [N in ManagerFlag]?: string };
+
+export interface Aimed {
+  readonly target?: string | undefined;
+}
+
+export const MANAGER = 'controller-manager';
+
+export function isForManager({ target }: Aimed): boolean {
+  return target?.includes(MANAGER) === true;
+}

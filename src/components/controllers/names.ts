@@ -1,5 +1,4 @@
 import type { Names } from '../contract';
-import type { ControllersView } from './types';
 
 const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.controllers.names ?? [];
 
@@ -41,12 +40,5 @@ export const controllersNames: Names = {
     'cronStarted',
     'hashCollision',
   ],
-  lanes: { controllers: { en: 'ctrl', ko: 'ctrl' } },
-  found: {
-    controllers: ({ id, name }: ControllersView) => ({
-      id,
-      title: { en: name, ko: name },
-      words: id,
-    }),
-  },
+  laneIds: ['controllers'],
 };

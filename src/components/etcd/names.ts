@@ -1,16 +1,8 @@
-import type { Names, Told } from '../contract';
+import type { Names } from '../contract';
+import type { Deed } from '../dispatch';
 import type { ClusterSpec } from '../spec';
-import type { Deed } from '../verb';
-import { roleSentence } from './memberWords';
 import type { MessageType, RaftNote } from './raft/types';
-import type {
-  DialAnswerBody,
-  DialBody,
-  FireableEvent,
-  LeaseAnswerBody,
-  LeaseForwardBody,
-  MemberView,
-} from './types';
+import type { DialAnswerBody, DialBody, LeaseAnswerBody, LeaseForwardBody } from './types';
 
 /** Messages between members, by their names in raftpb. */
 export const RAFT_MESSAGES: Readonly<Record<MessageType, true>> = {
@@ -82,48 +74,15 @@ const SERVER_NOTES = [
   'forced',
 ];
 
-const FIRED: Readonly<Record<FireableEvent, Told>> = {
-  TIMER_FIRED: {
-    en: (whom) => `force the timeout of ${whom}`,
-    ko: (whom) => `${whom} 타임아웃 강제`,
-  },
-  TIMEOUT_NOW: {
-    en: (whom) => `let ${whom} campaign at once`,
-    ko: (whom) => `${whom} 즉시 출마`,
-  },
-  QUORUM_CHECKED: {
-    en: (whom) => `force the quorum check of ${whom}`,
-    ko: (whom) => `${whom} 쿼럼 확인 강제`,
-  },
-  HIGHER_TERM: {
-    en: (whom) => `show ${whom} a higher term`,
-    ko: (whom) => `${whom}에 더 높은 임기`,
-  },
-};
-
 export const etcdNames: Names = {
   entities: { etcd: membersOf },
   processes: { etcd: membersOf },
-  fired: FIRED,
   machines: membersOf,
   happenings: [
     ...Object.keys({ ...RAFT_MESSAGES, ...OTHER_MESSAGES, ...RAFT_NOTES }),
     ...SERVER_NOTES,
   ],
-  lanes: {
-    client: { en: 'client', ko: '클라이언트' },
-    raft: { en: 'raft', ko: 'raft' },
-    log: { en: 'log', ko: '로그' },
-    net: { en: 'net', ko: '네트워크' },
-  },
-  found: {
-    member: (member: MemberView, { network }) => ({
-      id: member.id,
-      title: { en: member.name, ko: member.name },
-      detail: roleSentence(member, network),
-      words: `${member.id} member 멤버`,
-    }),
-  },
+  laneIds: ['client', 'raft', 'log', 'net'],
 };
 
 function membersOf({ etcd }: ClusterSpec, done: readonly Deed[]): string[] {

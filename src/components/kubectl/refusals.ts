@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../kernel/json';
 import type { Refused } from '../contract';
-import type { Deed } from '../verb';
+import type { Deed } from '../dispatch';
 import { isOfConnection } from './sim/complaints';
 import { OBJECTS } from './sim/kubectl';
 import type { Complaint, KubectlState, Manifest } from './types';
@@ -12,13 +12,13 @@ export function refusedObjects(
   { commands }: KubectlState,
   timeline: readonly Deed[],
 ): readonly Refused[] {
-  return commands.flatMap(({ order, complaints }) => {
-    if (order.verb !== 'apply' || complaints.length === 0) return [];
+  return commands.flatMap(({ order, errors }) => {
+    if (order.verb !== 'apply' || errors.length === 0) return [];
     const place = order.file === OBJECTS ? ['objects'] : placeOf(order.objects, timeline);
     if (place === null) return [];
-    return complaints.filter(isOfObject).flatMap((complaint) =>
+    return errors.filter(isOfObject).flatMap((complaint) =>
       faultsOf(complaint).map(({ field, message }) => ({
-        path: [...place, complaint.errand, ...field],
+        path: [...place, complaint.task, ...field],
         message,
         remedy: remedyOf(message),
       })),

@@ -15,5 +15,4 @@ const NOTES: Readonly<Record<NetworkAction['do'] | 'connection', true>> = {
 
 export const networkNames: Names = {
   happenings: Object.keys(NOTES),
-  found: { network: () => ({ id: 'network', title: { en: 'Network', ko: '네트워크' } }) },
 };

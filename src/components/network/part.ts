@@ -2,8 +2,9 @@ import { broken } from '../../kernel/assert';
 import type { Component } from '../../kernel/types';
 import type { ClusterWorld, SimPart } from '../contract';
 import { machinesOf } from '../machines';
+import { FLAPPER } from './flapper';
 import { viewNetwork } from './observe';
-import { FLAPPER, type FlapperState, flapper, restingFlapper } from './sim/faults';
+import { type FlapperState, flapper, restingFlapper } from './sim/faults';
 
 /** The wires between the machines of a run, and the hand that pulls them by itself. */
 export const network: SimPart = {

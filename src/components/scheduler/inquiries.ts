@@ -7,8 +7,8 @@ import type { Actor, Answers, ClusterWorld, Moment, Past } from '../contract';
 import { membersIn, newestStore } from '../etcd/members';
 import { type Explanation, explanation, type Reason as ReasonOf } from '../explanation';
 import { lastNoted, lastTransition } from '../noted';
+import { distinctRefusals } from './distinctRefusals';
 import { placementAt } from './placement';
-import { distinctRefusals, sayRefusal } from './refusalWords';
 import { reviewAt, schedulersIn } from './review';
 import { DEFAULT_SCHEDULER } from './schedulerConfig';
 import { schedulingChart } from './sim/cycle';
@@ -247,8 +247,7 @@ function ofScore(
 }
 
 function ofRefusal(code: ReasonCode, node: string, refusal: PluginRefusal, event: number | null) {
-  const words = { en: sayRefusal(refusal, 'en'), ko: sayRefusal(refusal, 'ko') };
-  return reason(code, { member: node, ...words }, event);
+  return { ...reason(code, { member: node }, event), refusal };
 }
 
 function reason(

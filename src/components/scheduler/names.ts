@@ -1,5 +1,4 @@
 import type { Names } from '../contract';
-import type { SchedulerView } from './types';
 
 const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.scheduler.names ?? [];
 
@@ -16,8 +15,5 @@ export const schedulerNames: Names = {
     'preempted',
     'leaseReleased',
   ],
-  lanes: { scheduler: { en: 'sched', ko: 'sched' } },
-  found: {
-    scheduler: ({ id, name }: SchedulerView) => ({ id, title: { en: name, ko: name }, words: id }),
-  },
+  laneIds: ['scheduler'],
 };

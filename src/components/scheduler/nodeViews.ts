@@ -1,8 +1,8 @@
 import { keyOf } from '../../kube/api';
 import { milliValueOf, unitsOf } from '../../kube/quantity';
 import type { Pod } from '../../kube/types';
+import { distinctRefusals } from './distinctRefusals';
 import { longestOf, type Named, ranked, type Shelf, sharedBy, shelve, ZONE } from './matrixView';
-import { distinctRefusals } from './refusalWords';
 import { reviewOf } from './review';
 import { schedulerNameOf, strategyOf, tuned, type WrittenProfile } from './schedulerConfig';
 import type { Spread } from './sim/framework';

@@ -15,8 +15,8 @@ import {
   schedulerNameOf,
   under,
 } from './schedulerConfig';
+import { expression, HEAVIEST } from './scoringLimits';
 import type { SchedulerSpec } from './types';
-import { expression, HEAVIEST } from './verbs';
 
 /** The fields of KubeSchedulerConfiguration v1, within the bounds of apis/config/validation. */
 

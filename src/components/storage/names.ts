@@ -1,6 +1,5 @@
 import type { Names } from '../contract';
 import type { ClusterSpec } from '../spec';
-import type { StorageView } from './types';
 
 const SIDECARS = { local: ['provisioner'], csi: ['provisioner', 'attacher'], 'in-tree': [] };
 
@@ -22,7 +21,4 @@ export const storageNames: Names = {
     'detaching',
     'detached',
   ],
-  found: {
-    storage: ({ id, name }: StorageView) => ({ id, title: { en: name, ko: name }, words: id }),
-  },
 };

@@ -1,6 +1,6 @@
 import type { Appearance } from '../../components/etcd/types';
-import type { Bilingual, Scenario } from '../../scenario/types';
 import type { Lang } from '../../i18n/text';
+import type { Bilingual, Scenario } from '../../scenario/types';
 
 /** The shipped scenarios: a list of what there is, in the order of the catalogue, and each one by its id. */
 

@@ -1,6 +1,6 @@
 import type { Action } from '../../actions/registry';
 import type { Deed } from '../../components/dispatch';
-import type { BreakSpec, Player, SeekTarget } from '../../player/types';
+import type { BreakSpec, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
 import type { Forest } from '../branches';
 import type { Bookmark } from '../marks';
@@ -46,10 +46,8 @@ export interface Opening {
   readonly selection: Selection;
 }
 
-export interface Proof {
-  readonly fingerprint: string;
+export interface Proof extends ProofClaim {
   readonly engine: string;
-  readonly way: string;
 }
 
 export interface LessonSteps {

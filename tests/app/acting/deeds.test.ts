@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { type Reach, reachOf } from '../../../src/actions/network';
+import { offersOf } from '../../../src/actions/registry';
 import { lastWord } from '../../../src/app/acting/LastLine';
 import type { ClientView } from '../../../src/components/client/types';
 import type { TimelineView } from '../../../src/components/contract';
 import type { MemberView } from '../../../src/components/etcd/types';
-import { offersOf } from '../../../src/components/list';
 import type { LinkView, NetworkView } from '../../../src/components/network/types';
-import { type Reach, reachOf } from '../../../src/components/network/verbs';
 import { leaderOf, nextName } from '../../../src/store/selectors';
 import { member } from '../../support/member';
 import { eventAt } from '../fixturePlayer';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { type Action, tellAction, tellActions } from '../../../src/actions/registry';
 import { deedWords, wordsOf } from '../../../src/app/acting/branchTexts';
-import { type Action, tellAction, tellActions } from '../../../src/components/list';
 import { original } from '../../../src/store/branches';
 
 const put: Action = {

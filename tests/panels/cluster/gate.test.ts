@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { Action } from '../../../src/actions/registry';
 import { sharesOf } from '../../../src/app/lesson/room';
 import { castOf, gateOf } from '../../../src/components/apiserver/gateScenery';
 import { layoutGate, scaleIn } from '../../../src/components/apiserver/page/gate/gateLayout';
@@ -14,7 +15,6 @@ import {
   pipelineOf,
 } from '../../../src/components/apiserver/passages';
 import type { Moment } from '../../../src/components/contract';
-import type { Action } from '../../../src/components/list';
 import type { History } from '../../../src/player/history';
 import { resolveMoment } from '../../../src/player/lesson';
 import { SHIPPED, told } from '../../scenario/shipped';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../../src/components/list';
+import type { Action } from '../../../src/actions/registry';
 import { canHeal, networkLook } from '../../../src/components/network/page/NetworkPanel';
 import {
   FAR,
@@ -12,7 +12,7 @@ import {
   WIFI_RAW,
 } from '../../../src/components/network/page/presets';
 import { rowsOf } from '../../../src/components/network/page/printLink';
-import { type PresetName, texts } from '../../../src/components/network/texts';
+import { type PresetName, texts } from '../../../src/components/network/page/texts';
 import type { NetworkView } from '../../../src/components/network/types';
 import { InProcessPlayer } from '../../../src/player/inProcess';
 import type { UserAction } from '../../../src/scenario/types';

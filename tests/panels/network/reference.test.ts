@@ -5,7 +5,7 @@ import { drawDraft, drawNetwork } from '../../../src/components/network/page/dra
 import { layoutNetwork } from '../../../src/components/network/page/layout';
 import { networkLook } from '../../../src/components/network/page/NetworkPanel';
 import { rowsOf } from '../../../src/components/network/page/printLink';
-import { texts } from '../../../src/components/network/texts';
+import { texts } from '../../../src/components/network/page/texts';
 import { expectReference } from '../reference';
 import { PICTURES } from './worlds';
 

@@ -1,7 +1,7 @@
 import type { ClientView } from '../../../src/components/client/types';
 import type { LogCell, MemberView } from '../../../src/components/etcd/types';
-import type { ViewObject } from '../../../src/components/list';
 import type { FlightView, NetworkView } from '../../../src/components/network/types';
+import type { ViewObject } from '../../../src/components/viewObject';
 import { member as shared } from '../../support/member';
 
 /** Small fixed worlds for the reference pictures. Times in microseconds; now = 4.106 s. */

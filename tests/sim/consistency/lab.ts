@@ -1,3 +1,5 @@
+import type { Action } from '../../../src/actions/registry';
+import { dispatchAction } from '../../../src/actions/registry';
 import { clusterSystem, startCluster } from '../../../src/components/cluster';
 import type { ClusterSystem, ClusterWorld } from '../../../src/components/contract';
 import { labNetwork } from '../../../src/components/laboratory/sim/network';
@@ -6,7 +8,6 @@ import type {
   LabRecord,
 } from '../../../src/components/laboratory/sim/workloadTypes';
 import type { LabSpec, ProtocolSpec, WorkloadSpec } from '../../../src/components/laboratory/types';
-import type { Action } from '../../../src/components/list';
 import type { NetworkSpec } from '../../../src/components/network/types';
 import { runUntil } from '../../../src/kernel/run';
 import type { SimEvent } from '../../../src/kernel/types';
@@ -97,7 +98,7 @@ export function started(given: Given): readonly [ClusterSystem, ClusterWorld] {
     })),
     conditional: [],
   };
-  const system = clusterSystem(script, cluster, partsFor(cluster));
+  const system = clusterSystem(script, cluster, partsFor(cluster), dispatchAction);
   return [system, startCluster(system, cluster, partsFor(cluster), seed, [])];
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Action } from '../../../src/actions/registry';
 import type { ClusterWorld } from '../../../src/components/contract';
 import { multiMasterNode } from '../../../src/components/laboratory/protocols/multiMaster/node';
 import type {
@@ -6,7 +7,6 @@ import type {
   MultiMasterNode,
 } from '../../../src/components/laboratory/protocols/multiMaster/types';
 import type { MultiMasterSpec, ProtocolSpec } from '../../../src/components/laboratory/types';
-import type { Action } from '../../../src/components/list';
 import { between, innerOf, median, missing, replicaOf, share, stale } from './heard';
 import { cut, FIVE, heal, lab, MS, records, S } from './lab';
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { PRESET_CAVEATS } from '../../../src/components/laboratory/page/presetCaveats';
 import { PRESETS } from '../../../src/components/laboratory/presets';
 
 /** Times and counts for which zero means "off". */
@@ -37,9 +38,9 @@ test('each kind of protocol is shown by some preset', () => {
 describe.each(PRESETS.map((preset) => [preset.id, preset] as const))('%s', (_id, preset) => {
   test('names its operation and warns in both languages', () => {
     expect(preset.operation).not.toBe('');
-    expect(preset.caveat.en).toMatch(/^["A-Z].*\.$/);
-    expect(preset.caveat.ko).toMatch(/[가-힣].*요\.$/);
-    expect(preset.caveat.ko).not.toMatch(/습니다|이다\./);
+    expect(PRESET_CAVEATS[preset.id]?.en).toMatch(/^["A-Z].*\.$/);
+    expect(PRESET_CAVEATS[preset.id]?.ko).toMatch(/[가-힣].*요\.$/);
+    expect(PRESET_CAVEATS[preset.id]?.ko).not.toMatch(/습니다|이다\./);
   });
 
   test('says where its values come from', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Action } from '../../../src/actions/registry';
 import type { ClusterWorld } from '../../../src/components/contract';
 import type { primary2pc } from '../../../src/components/laboratory/protocols/primary2pc';
-import type { Action } from '../../../src/components/list';
 import { judgedLane, replicaOf } from './heard';
 import { cut, FIVE, heal, lab, MS, medians, records, S, share } from './lab';
 import { fenced, sync } from './specs';

@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { type Action, offersOf } from '../../../src/actions/registry';
 import { cloudFlagsOf } from '../../../src/components/cloud/cloudFlags';
 import { provider } from '../../../src/components/cloud/sim/provider';
 import { type CloudCall, PROVIDER, type ProviderState } from '../../../src/components/cloud/types';
 import { STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
-import { type Action, happenings, offersOf } from '../../../src/components/list';
-import { observe, viewEvent } from '../../../src/components/observe';
+import { happenings } from '../../../src/components/names';
+import { observe } from '../../../src/components/observe';
 import type { SimEvent } from '../../../src/kernel/types';
 import type { KubeEvent, Lease, Node, Service } from '../../../src/kube/types';
+import { viewEvent } from '../../../src/player/viewEvent';
 import { lookUp, outcomeOf } from '../../../src/scenario/outcome';
 import { sceneOf } from '../../../src/store/selectors';
 import { KubeCluster, upstream } from '../../support/kubeCluster';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../src/components/list';
+import { offersOf } from '../../../src/actions/registry';
+import type { Deed } from '../../../src/components/dispatch';
 import { observe } from '../../../src/components/observe';
-import type { Deed } from '../../../src/components/verb';
 import type { Deployment, Pod } from '../../../src/kube/types';
 import { sceneOf } from '../../../src/store/selectors';
 import { KubeCluster, web } from '../../support/kubeCluster';

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { MemberState } from '../../../src/components/etcd/types';
 import { viewKubelet } from '../../../src/components/kubelet/part';
 import type { KubeletState } from '../../../src/components/kubelet/types';
-import { viewEvent } from '../../../src/components/observe';
 import type { ApiRequest } from '../../../src/kube/api';
 import { parseTime } from '../../../src/kube/time';
 import type { KubeEvent, Lease, Node, Pod } from '../../../src/kube/types';
+import { viewEvent } from '../../../src/player/viewEvent';
 import { KubeCluster } from '../../support/kubeCluster';
 
 const PODS = '/api/v1/namespaces/default/pods';

@@ -29,7 +29,8 @@ async function why(at: number, selection: string): Promise<readonly string[] | n
     texts[lang].sentence[said.code](said.values),
     said.because,
     ...said.reasons.map(
-      ({ code, values }) => `${values.member} ${texts[lang].reason[code](values)}`,
+      ({ code, values, refusal }) =>
+        `${values.member} ${texts[lang].reason[code](values, refusal)}`,
     ),
   ];
   for (const line of tell('ko')) expect(line).not.toMatch(/undefined/);

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Action, offersOf, type ViewObject } from '../../../src/components/list';
+import { type Action, offersOf } from '../../../src/actions/registry';
+import type { ViewObject } from '../../../src/components/viewObject';
 import { InProcessPlayer } from '../../../src/player/inProcess';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';

@@ -32,7 +32,8 @@ async function runOf(...requests: readonly (readonly [string, string, object])[]
     const tell = (lang: 'en' | 'ko') => [
       texts[lang].sentence[said.code](said.values),
       ...said.reasons.map(
-        ({ code, values }) => `${values.member} ${texts[lang].reason[code](values)}`,
+        ({ code, values, refusal }) =>
+          `${values.member} ${texts[lang].reason[code](values, refusal)}`,
       ),
     ];
     for (const line of tell('ko')) expect(line).not.toMatch(/undefined/);

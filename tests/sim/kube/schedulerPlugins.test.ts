@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { HURDLES, REASONS } from '../../../src/components/scheduler/pending/knownReasons';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import {
   extending,
@@ -10,6 +9,7 @@ import {
 import { nodeEvents } from '../../../src/components/scheduler/sim/clusterEvents';
 import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
+import { HURDLES, REASONS } from '../../../src/explain/pending/knownReasons';
 import type { Node, Pod } from '../../../src/kube/types';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };

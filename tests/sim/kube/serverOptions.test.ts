@@ -3,9 +3,9 @@ import type { FlagChanges, Flags } from '../../../src/components/apiserver/comma
 import { viewApiServer } from '../../../src/components/apiserver/observe';
 import { handOf } from '../../../src/components/apiserver/sim/fairness';
 import { optionsOf } from '../../../src/components/apiserver/sim/options';
-import { viewEvent } from '../../../src/components/observe';
 import type { ApiResponse } from '../../../src/kube/api';
 import type { KubeObject, Status } from '../../../src/kube/types';
+import { viewEvent } from '../../../src/player/viewEvent';
 import { KubeCluster, web } from '../../support/kubeCluster';
 
 const PODS = '/api/v1/namespaces/default/pods';

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { nextImage } from '../../../src/actions/kubectlRollout';
+import { offersOf } from '../../../src/actions/registry';
 import { viewObjects } from '../../../src/components/apiserver/objects';
 import { AUTOSCALER, type Autoscalers } from '../../../src/components/controllers/autoscaling';
 import {
@@ -7,10 +9,9 @@ import {
 } from '../../../src/components/controllers/sim/podautoscaler/arithmetic';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import { remarked } from '../../../src/components/kubectl/cli/remarks';
-import { nextImage } from '../../../src/components/kubectl/rolloutVerbs';
 import { viewKubelet } from '../../../src/components/kubelet/part';
 import type { KubeletState } from '../../../src/components/kubelet/types';
-import { offersOf, type ViewObject } from '../../../src/components/list';
+import type { ViewObject } from '../../../src/components/viewObject';
 import type { ApiResponse } from '../../../src/kube/api';
 import type { Autoscaler } from '../../../src/kube/autoscalers';
 import type { KubeEvent, Pod, StatefulSet } from '../../../src/kube/types';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { sayRefusal } from '../../../src/components/scheduler/refusalWords';
 import type { SchedulerState } from '../../../src/components/scheduler/types';
+import { sayRefusal } from '../../../src/explain/refusalWords';
 import type { Pod } from '../../../src/kube/types';
 import { KubeCluster, web } from '../../support/kubeCluster';
 

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { KINDS } from '../../../src/components/apiserver/kinds';
 import { viewObjects } from '../../../src/components/apiserver/objects';
-import { sayRefusal } from '../../../src/explain/refusalWords';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
 import { textOf } from '../../../src/components/scheduler/sim/fitError';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { SchedulerState } from '../../../src/components/scheduler/types';
+import { sayRefusal } from '../../../src/explain/refusalWords';
 import { pathOf } from '../../../src/kube/api';
 import { type PersistentVolumeClaim, SELECTED_NODE } from '../../../src/kube/storage';
 import type {

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ClientState } from '../../../src/components/client/types';
 import type { MemberState } from '../../../src/components/etcd/types';
-import { viewEvent } from '../../../src/components/observe';
 import { runUntil } from '../../../src/kernel/run';
 import { Runs } from '../../../src/player/runs';
+import { viewEvent } from '../../../src/player/viewEvent';
 import { readDocument } from '../../../src/scenario/read';
 import { compiled, partsFor } from '../../support/parts';
 

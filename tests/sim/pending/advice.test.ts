@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { explain } from '../../../src/cli/explain';
-import { listPods } from '../../../src/components/scheduler/pending/diagnosis';
+import { listPods } from '../../../src/explain/pending/diagnosis';
 import { ask, dumpOf, node, pod } from './dumps';
 
 function told(objects: readonly object[], more = '') {

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { specCauses } from '../../../src/components/apiserver/kinds/podRules';
+import { reviewOf } from '../../../src/components/scheduler/review';
 import {
   type Diagnosis,
   diagnose,
   releaseIn,
   searchFor,
-} from '../../../src/components/scheduler/pending/diagnosis';
-import { type Dump, finished } from '../../../src/components/scheduler/pending/dump';
-import { POD_COMES, scenarioOf } from '../../../src/components/scheduler/pending/dumpScenario';
-import { applied, kubectl } from '../../../src/components/scheduler/pending/edits';
-import { EXAMPLE_LINE, exampleDump } from '../../../src/components/scheduler/pending/exampleDump';
+} from '../../../src/explain/pending/diagnosis';
+import { type Dump, finished } from '../../../src/explain/pending/dump';
+import { POD_COMES, scenarioOf } from '../../../src/explain/pending/dumpScenario';
+import { applied, kubectl } from '../../../src/explain/pending/edits';
+import { EXAMPLE_LINE, exampleDump } from '../../../src/explain/pending/exampleDump';
 import {
   sayChange,
   sayDiagnosis,
   sayNotes,
   sayRemedy,
-} from '../../../src/components/scheduler/pending/pendingWords';
-import { replicasOf } from '../../../src/components/scheduler/pending/remedies';
-import { reviewOf } from '../../../src/components/scheduler/review';
+} from '../../../src/explain/pending/pendingWords';
+import { replicasOf } from '../../../src/explain/pending/remedies';
 import { KubeCluster, web } from '../../support/kubeCluster';
 import { type SchedulerWorld, schedulerWorlds } from '../../support/schedulerWorlds';
 import { ask, dumpOf, node, pod, podIn, read } from './dumps';

@@ -1,5 +1,5 @@
-import { diagnose, findPod } from '../../../src/components/scheduler/pending/diagnosis';
-import { type Dump, finished, readDump } from '../../../src/components/scheduler/pending/dump';
+import { diagnose, findPod } from '../../../src/explain/pending/diagnosis';
+import { type Dump, finished, readDump } from '../../../src/explain/pending/dump';
 import type { Pod } from '../../../src/kube/types';
 
 export const read = (text: string) => finished(readDump([{ name: 'dump', text }]));

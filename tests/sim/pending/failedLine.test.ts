@@ -1,17 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EXAMPLE_LINE } from '../../../src/components/scheduler/pending/exampleDump';
-import {
-  type FailedLine,
-  readLine,
-  recognise,
-} from '../../../src/components/scheduler/pending/failedLine';
+import { EXAMPLE_LINE } from '../../../src/explain/pending/exampleDump';
+import { type FailedLine, readLine, recognise } from '../../../src/explain/pending/failedLine';
 import {
   printBetween,
   sayEviction,
   sayLine,
   sayLineNotes,
-} from '../../../src/components/scheduler/pending/pendingWords';
+} from '../../../src/explain/pending/pendingWords';
 
 const read = (text: string) => readLine(text) as FailedLine;
 const gist = ({ fragments, tail }: FailedLine) =>

@@ -1,14 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { largeDump } from '../../../src/cli/bench/largeDump';
-import {
-  diagnose,
-  listPods,
-  podsIn,
-  releaseIn,
-} from '../../../src/components/scheduler/pending/diagnosis';
-import { scenarioOf } from '../../../src/components/scheduler/pending/dumpScenario';
-import { textOfBytes, yamlLines } from '../../../src/components/scheduler/pending/dumpText';
+import { diagnose, listPods, podsIn, releaseIn } from '../../../src/explain/pending/diagnosis';
+import { scenarioOf } from '../../../src/explain/pending/dumpScenario';
+import { textOfBytes, yamlLines } from '../../../src/explain/pending/dumpText';
 import { dumpOf, node, pod, read } from './dumps';
 
 const all = [node('n1'), pod('a', '1'), pod('b', '2'), pod('c', '3')];

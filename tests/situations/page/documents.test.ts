@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { unmodelledIn } from '../../../src/components/unmodelled';
+import { GAP_TRANSLATIONS } from '../../../src/explain/unmodelledTexts';
 import { gapsOf } from '../../../src/player/gaps';
 import { allAnswers, resolveStep } from '../../../src/player/lesson';
 import { lessonDoubts } from '../../../src/player/lessonDoubts';
@@ -248,7 +249,7 @@ timeline:
           volumes: [null, {secret: {secretName: s}}, {persistentVolumeClaim: {claimName: c}}],
           containers: [{image: "nginx:1.27"}, {image: "shop:1"}, {image: "a:broken"}, {image: "nginx:1.161"}]}}}}
 `);
-  expect(unmodelledIn(scenario, 'ko')[0]?.message).toMatch(/[가-힣]/);
+  expect(unmodelledIn(scenario, GAP_TRANSLATIONS.ko)[0]?.message).toMatch(/[가-힣]/);
   expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
     'objects.2.provisioner',
     'timeline.0.objects.0.spec.template.spec.containers.3.image',

@@ -1,3 +1,4 @@
+import { GAP_TRANSLATIONS } from '../../../explain/unmodelledTexts';
 import { claimsOf } from '../../../kube/storage';
 import type {
   Condition,
@@ -17,8 +18,8 @@ import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { Troubles } from '../../kubelet/page/Troubles';
 import type { KubeletView } from '../../kubelet/types';
-import type { ViewObject } from '../../list';
 import { unmodelledOf } from '../../unmodelled';
+import type { ViewObject } from '../../viewObject';
 import type { ObjectAnswer, SaidEvent } from '../inquiries';
 import { WORKLOAD } from '../names';
 import type { PodView, WorkloadView } from '../objects';
@@ -222,7 +223,7 @@ function Whys(props: { id: string; object: KubeObject | null; words: ObjectTexts
 function Unmodelled({ object }: { object: KubeObject }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const kube = useOrreryState(({ run }) => run?.input.scenario.cluster.kube ?? null);
-  const found = unmodelledOf(object, kube, lang);
+  const found = unmodelledOf(object, kube, GAP_TRANSLATIONS[lang]);
   if (found.length === 0) return null;
   return (
     <section data-unmodelled>

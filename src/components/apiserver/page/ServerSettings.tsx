@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import type { Action } from '../../../actions/registry';
 import { obstacleToActing } from '../../../store/acting';
 import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
 import { printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { TableHead } from '../../../ui/TableHead';
-import type { Action } from '../../list';
 import {
   AUDIT_LEVELS,
   changed,
@@ -14,8 +14,8 @@ import {
   READ_POLICY,
   READ_TOKENS,
 } from '../commandLine';
-import { type Described, flagOf } from '../flags';
 import type { ApiServerView } from '../types';
+import { type Described, flagOf } from './flagTexts';
 import './serverSettings.css';
 
 /** What one can set on an API server's card. Each part is folded away, and costs nothing until it is opened. */

@@ -1,5 +1,5 @@
+import type { Lang } from '../../../i18n/text';
 import { askedOf, clientOf, membersOf } from '../../../store/selectors';
-import type { Lang } from '../../../store/view';
 import { CardHead, Recent, Why } from '../../../ui/card';
 import { useCardSay } from '../../../ui/cardWords';
 import { printTime } from '../../../ui/narration';

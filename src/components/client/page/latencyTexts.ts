@@ -1,4 +1,4 @@
-import type { Lang } from '../../../store/view';
+import type { Lang } from '../../../i18n/text';
 import { printDuration, printTime } from '../../../ui/narration';
 import type { Answer, Asked, Outcome } from '../types';
 

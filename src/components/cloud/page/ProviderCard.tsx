@@ -1,13 +1,13 @@
 import './cloud.css';
+import { cloudVerbs } from '../../../actions/cloud';
+import type { Action } from '../../../actions/registry';
 import { obstacleToActing } from '../../../store/acting';
 import { sceneOf } from '../../../store/selectors';
 import { select } from '../../../store/store';
 import { CardHead, Fields } from '../../../ui/card';
 import { printDuration, printTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import type { Action } from '../../list';
 import { WARES } from '../types';
-import { cloudVerbs } from '../verbs';
 import { texts } from './cloudTexts';
 
 const MOST_CALLS = 8;

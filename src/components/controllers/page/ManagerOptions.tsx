@@ -1,6 +1,7 @@
 import { useOrreryState } from '../../../ui/orrery';
 import type { Flags } from '../../apiserver/commandLine';
-import { type Described, truth } from '../../apiserver/flags';
+import { truth } from '../../apiserver/flags';
+import type { Described } from '../../apiserver/page/flagTexts';
 import { Failure, FlagOptions } from '../../apiserver/page/ServerSettings';
 import { MANAGER_FLAGS, type ManagerFlag } from '../flagNames';
 import { usualOf } from '../managerFlags';

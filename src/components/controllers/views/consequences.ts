@@ -2,9 +2,7 @@ import type { ScriptBody } from '../../../kernel/script';
 import type { Micros, Note } from '../../../kernel/types';
 import type { Node, Pod } from '../../../kube/types';
 import type { ActionBody, Moment } from '../../contract';
-import { withParticle } from '../../korean';
 import { runIndex } from '../../noted';
-import type { Text } from '../../verb';
 import { hasEnded, isReady } from '../sim/machinery/pods';
 import { AT_ONCE, descendantsOf, pastOf } from './workloads';
 
@@ -15,10 +13,26 @@ export interface Consequence {
   readonly at: Micros;
   /** When it began. */
   readonly since: Micros;
-  /** '' = nothing but deeds. */
-  readonly text: Text;
+  /** At most two, in the order in which they happened. Empty if there were only actions. */
+  readonly summaries: readonly FactSummary[];
   /** What the scenario or the viewer did meanwhile: the cause of what comes next may be this. */
   readonly deeds: readonly ActionBody['action'][];
+}
+
+/** Facts of one kind that happened together; they make one sentence. */
+export interface FactSummary {
+  readonly kind: Kind;
+  readonly subjects: ValueSample;
+  /** Whether the facts are about several objects, which may share a name. */
+  readonly isPlural: boolean;
+  readonly actors: ValueSample;
+  readonly details: ValueSample;
+}
+
+/** The first two distinct values of a list, and the number of distinct values in it. */
+export interface ValueSample {
+  readonly values: readonly string[];
+  readonly count: number;
 }
 
 interface Fact {
@@ -31,77 +45,37 @@ interface Fact {
   readonly detail: string;
 }
 
-interface Words {
-  /** Those whom it is about, as one phrase. */
-  readonly it: string;
-  readonly is: 'is' | 'are';
-  readonly by: string;
-  readonly detail: string;
-}
-
-const subject = (word: string) => withParticle(word, '이/가');
-const object = (word: string) => withParticle(word, '을/를');
-
 /** The weightiest first: of what happens at once, only so much is said. */
-// biome-ignore format: a table, English above Korean
-const SAID = {
-  leaseLost: [({ it }) => `${it} could not renew the lease and stopped working.`,
-    ({ it }) => `${subject(it)} 리스를 갱신하지 못해 일을 멈췄어요.`],
-  elected: [({ it }) => `${it} took the lease and went to work.`,
-    ({ it }) => `${subject(it)} 리스를 얻어 일을 시작했어요.`],
-  machineMissing: [({ it, by }) => `${by} finds no machine for ${it} in the cloud and deletes the Node.`,
-    ({ it, by }) => `${subject(by)} 클라우드에서 ${it}의 머신을 찾지 못해 노드를 삭제해요.`],
-  machineShutDown: [({ it, by }) => `${by} finds the machine of ${it} shut down and taints the Node.`,
-    ({ it, by }) => `${subject(by)} ${it}의 머신이 꺼진 것을 보고 노드에 테인트를 붙여요.`],
-  nodeSilent: [({ it, is, by, detail }) => `${by} has heard no heartbeat for ${detail} s, so ${it} ${is} NotReady.`,
-    ({ it, by, detail }) => `${subject(by)} ${detail}초 동안 하트비트를 듣지 못해 ${subject(it)} NotReady가 돼요.`],
-  nodeGone: [({ it, is }) => `${it} ${is} no longer in the cluster.`,
-    ({ it }) => `${subject(it)} 클러스터에서 없어졌어요.`],
-  nodeNotReady: [({ it, is }) => `${it} ${is} NotReady.`,
-    ({ it }) => `${subject(it)} NotReady가 됐어요.`],
-  nodeReady: [({ it, is }) => `${it} ${is} Ready.`,
-    ({ it }) => `${subject(it)} Ready가 됐어요.`],
-  evicted: [({ it, by, detail }) => `${by} evicts ${it} from ${detail}.`,
-    ({ it, by, detail }) => `${subject(by)} ${detail}에서 ${object(it)} 축출해요.`],
-  orphaned: [({ it, by }) => `${by} deletes ${it}, whose node no longer exists.`,
-    ({ it, by }) => `${subject(by)} 노드가 없어진 ${object(it)} 삭제해요.`],
-  rescaled: [({ it, detail }) => `The autoscaler scales ${it}: ${detail}.`,
-    ({ it, detail }) => `오토스케일러가 ${it}의 파드 수를 바꿔요: ${detail}.`],
-  unschedulable: [({ it, is }) => `${it} ${is} Pending: the scheduler finds no node that fits.`,
-    ({ it }) => `스케줄러가 맞는 노드를 찾지 못해 ${subject(it)} Pending이에요.`],
-  balancerEnsured: [({ it, detail }) => `The load balancer of ${it} stands at ${detail}.`,
-    ({ it, detail }) => `${it}의 로드밸런서가 ${detail}에 생겼어요.`],
-  balancerDeleted: [({ it }) => `The load balancer of ${it} is deleted.`,
-    ({ it }) => `${it}의 로드밸런서가 삭제됐어요.`],
-  forceDetach: [({ detail }) => `A disk is taken from ${detail} by force.`,
-    ({ detail }) => `${detail}에서 디스크를 강제로 떼어 내요.`],
-  multiAttach: [({ detail }) => `A disk that is wanted elsewhere is still attached to ${detail}.`,
-    ({ detail }) => `다른 노드에 필요한 디스크가 아직 ${detail}에 붙어 있어요.`],
-  reclaimed: [() => 'A volume is deleted with its data.',
-    () => '볼륨이 데이터와 함께 삭제돼요.'],
-  provisioned: [({ it }) => `A volume is made for ${it}.`,
-    ({ it }) => `${it}의 볼륨이 만들어졌어요.`],
-  detached: [({ detail }) => `A disk is detached from ${detail}.`,
-    ({ detail }) => `${detail}에서 디스크가 떨어졌어요.`],
-  attached: [({ detail }) => `A disk is attached to ${detail}.`,
-    ({ detail }) => `${detail}에 디스크가 붙었어요.`],
-  ready: [({ it, is, detail }) => `${it} ${is} ready on ${detail}.`,
-    ({ it, detail }) => `${subject(it)} ${detail}에서 준비됐어요.`],
-  unready: [({ it, is }) => `${it} ${is} no longer ready.`,
-    ({ it }) => `${subject(it)} 더는 준비 상태가 아니에요.`],
-  placed: [({ it, is, detail }) => `${it} ${is} placed on ${detail}.`,
-    ({ it, detail }) => `${subject(it)} ${detail}에 배치됐어요.`],
-  terminating: [({ it, is }) => `${it} ${is} Terminating.`,
-    ({ it }) => `${subject(it)} 종료 중(Terminating)이에요.`],
-  ended: [({ it, detail }) => `${it} ended: ${detail}.`,
-    ({ it, detail }) => `${subject(it)} 끝났어요: ${detail}.`],
-  gone: [({ it, is }) => `${it} ${is} gone.`,
-    ({ it }) => `${subject(it)} 없어졌어요.`],
-  pending: [({ it, is }) => `${it} ${is} new and Pending, without a node yet.`,
-    ({ it }) => `${subject(it)} 새로 생겼고, 아직 노드가 없어 Pending이에요.`],
-} satisfies Record<string, readonly [en: (words: Words) => string, ko: (words: Words) => string]>;
-type Kind = keyof typeof SAID;
-const KINDS = Object.keys(SAID) as Kind[];
+const KINDS = [
+  'leaseLost',
+  'elected',
+  'machineMissing',
+  'machineShutDown',
+  'nodeSilent',
+  'nodeGone',
+  'nodeNotReady',
+  'nodeReady',
+  'evicted',
+  'orphaned',
+  'rescaled',
+  'unschedulable',
+  'balancerEnsured',
+  'balancerDeleted',
+  'forceDetach',
+  'multiAttach',
+  'reclaimed',
+  'provisioned',
+  'detached',
+  'attached',
+  'ready',
+  'unready',
+  'placed',
+  'terminating',
+  'ended',
+  'gone',
+  'pending',
+] as const;
+export type Kind = (typeof KINDS)[number];
 
 /** What a note is about, and its detail; null = it is not told. */
 function factOf({ reason, about, data }: Note): readonly [Kind, string, unknown?] | null {
@@ -223,7 +197,7 @@ export function consequences({ history }: Moment, { after, workload }: Ask): Con
     found.push({
       at: Math.min(one.at + AT_ONCE, next - 1),
       since,
-      text: { en: tell(own, 'en'), ko: tell(own, 'ko') },
+      summaries: selectKeyFacts(own).map(summarizeFacts),
       deeds: burst.flatMap((each) => ('action' in each ? [each.action] : [])),
     });
     burst = [];
@@ -236,7 +210,7 @@ const ENDS: readonly Kind[] = ['evicted', 'orphaned'];
 const SUCCEEDS: readonly Kind[] = ['unschedulable', 'placed', 'pending', 'ready'];
 
 /** The weightiest thing, and one more that it does not imply, in the order in which they happened. */
-function tell(facts: readonly Fact[], lang: keyof Text): string {
+function selectKeyFacts(facts: readonly Fact[]): Fact[][] {
   const weightiest = (some: readonly Fact[]) => {
     const kind = KINDS.find((one) => some.some((fact) => fact.kind === one));
     return some.filter((fact) => fact.kind === kind);
@@ -249,26 +223,21 @@ function tell(facts: readonly Fact[], lang: keyof Text): string {
   };
   return [first, weightiest(facts.filter(isNews))]
     .filter((some) => some.length > 0)
-    .sort(([a], [b]) => (a?.at ?? 0) - (b?.at ?? 0))
-    .map((some) => sentenceOf(some, lang))
-    .join(' ');
+    .sort(([a], [b]) => (a?.at ?? 0) - (b?.at ?? 0));
 }
 
-function sentenceOf(facts: readonly Fact[], lang: keyof Text): string {
-  const phrase = (part: (fact: Fact) => string) => listOf([...new Set(facts.map(part))], lang);
-  const say = SAID[facts[0]?.kind ?? 'gone'][lang === 'en' ? 0 : 1];
-  return say({
-    it: phrase(({ id }) => nameOf(id)),
-    is: new Set(facts.map(({ id }) => id)).size > 1 ? 'are' : 'is',
-    by: phrase(({ by }) => by),
-    detail: phrase(({ detail }) => detail),
-  });
-}
-
-function listOf([first = '', ...more]: readonly string[], lang: keyof Text): string {
-  if (more.length === 0) return first;
-  if (lang === 'en') return `${first} and ${more.length === 1 ? more[0] : `${more.length} more`}`;
-  return more.length === 1 ? `${first}, ${more[0]}` : `${first} 외 ${more.length}개`;
+function summarizeFacts(facts: readonly Fact[]): FactSummary {
+  const sample = (getValue: (fact: Fact) => string): ValueSample => {
+    const distinct = [...new Set(facts.map(getValue))];
+    return { values: distinct.slice(0, 2), count: distinct.length };
+  };
+  return {
+    kind: facts[0]?.kind ?? 'gone',
+    subjects: sample(({ id }) => nameOf(id)),
+    isPlural: new Set(facts.map(({ id }) => id)).size > 1,
+    actors: sample(({ by }) => by),
+    details: sample(({ detail }) => detail),
+  };
 }
 
 function nameOf(id: string): string {

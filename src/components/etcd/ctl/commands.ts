@@ -1,4 +1,4 @@
-import { digestOf } from '../kv/auth';
+import { digestOf } from '../kv/passwordDigest';
 import type { KvRequest, LocalRequest, Permission } from '../kv/types';
 import { plainRange } from '../mvcc/keys';
 import type { Compare, RangeRequest, TxnOp } from '../mvcc/types';

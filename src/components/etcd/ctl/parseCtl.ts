@@ -1,6 +1,6 @@
+import type { Refusal } from '../../dispatch';
 import { suggestion } from '../../suggest';
-import type { Refusal } from '../../verb';
-import { digestOf } from '../kv/auth';
+import { digestOf } from '../kv/passwordDigest';
 import { addedMembers } from '../names';
 import { CTL_VERBS, parseTxn } from './commands';
 import {

@@ -33,11 +33,6 @@ import type {
 
 const ROOT = 'root';
 
-/** Passwords never enter the log: their digest does (the real one is bcrypt). */
-export function digestOf(password: string): string {
-  return sha256Hex(`etcd ${password}`);
-}
-
 type Outcome =
   | { readonly auth: Auth; readonly token?: string; readonly facts?: AuthFacts }
   | RpcError;

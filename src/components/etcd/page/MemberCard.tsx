@@ -16,8 +16,8 @@ import type { Say } from '../../../ui/i18n';
 import { part } from '../../../ui/later';
 import { printDuration, printTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
-import { appearanceOf, roleSentence } from '../memberWords';
 import type { MemberView } from '../types';
+import { appearanceOf, roleSentence } from './memberWords';
 
 // Brings the layout library along.
 const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));

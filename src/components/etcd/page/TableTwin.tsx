@@ -1,5 +1,5 @@
 import { TableHead } from '../../../ui/TableHead';
-import { appearanceOf } from '../memberWords';
+import { appearanceOf } from './memberWords';
 import type { RaftTexts } from './raftTexts';
 import { lookWord } from './ringMembers';
 import { millis, type RaftWorld } from './world';

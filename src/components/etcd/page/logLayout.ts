@@ -1,5 +1,5 @@
-import { appearanceOf } from '../memberWords';
 import type { MemberView } from '../types';
+import { appearanceOf } from './memberWords';
 import type { RaftTexts } from './raftTexts';
 import { lookWord, type MemberMark } from './ringMembers';
 import { leadersOf, type RaftWorld, sideOf } from './world';

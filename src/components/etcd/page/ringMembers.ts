@@ -1,6 +1,6 @@
 import { arcPath } from '../../../ui/svg';
-import { appearanceOf } from '../memberWords';
 import type { Appearance, LogCell, MemberView } from '../types';
+import { appearanceOf } from './memberWords';
 import type { RaftTexts } from './raftTexts';
 import { atAngle, CHECK, MEMBER, type Point, round, TIMER } from './ringGeometry';
 import { millis } from './world';

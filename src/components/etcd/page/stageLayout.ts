@@ -1,7 +1,7 @@
 import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView, LinkView } from '../../network/types';
-import { appearanceOf } from './memberWords';
 import type { ElectionView, MemberView } from '../types';
+import { appearanceOf } from './memberWords';
 import type { RaftTexts } from './raftTexts';
 import {
   type CutLine,

@@ -1,6 +1,6 @@
 import type { ClientView } from '../../client/types';
-import type { ViewObject } from '../../list';
 import type { FlightView, NetworkView } from '../../network/types';
+import type { ViewObject } from '../../viewObject';
 import type { ElectionView, LampView, MemberView } from '../types';
 
 /** What the panel reads from a frame, sorted for drawing. */

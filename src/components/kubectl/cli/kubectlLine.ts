@@ -1,7 +1,7 @@
 import type { Ask } from '../../../kube/client/apiClient';
 import { nearest } from '../../suggest';
 import { type Fault, ownWords, printComplaints } from '../sim/complaints';
-import { spoken } from '../verbs';
+import { spoken } from '../speaker';
 import { KUBECTL_COMMANDS, LEFT_OUT } from './kubectlCommands';
 import {
   CONTEXT_NAMESPACE,

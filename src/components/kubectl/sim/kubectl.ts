@@ -15,6 +15,7 @@ import {
 import { note, processOf, type Turn, wake } from '../../../kube/daemon';
 import type { KubeList, Node } from '../../../kube/types';
 import type { ForLine } from '../cli/terminal';
+import { spoken } from '../speaker';
 import { lineOf } from '../typedLine';
 import type {
   Complaint,
@@ -25,7 +26,6 @@ import type {
   Order,
   Running,
 } from '../types';
-import { spoken } from '../verbs';
 import { printComplaints } from './complaints';
 import { cordon, drain } from './drain';
 import { errandOf, type Terminal, type Wish } from './errands';
@@ -186,10 +186,10 @@ function run(turn: KubectlTurn, order: Order): void {
     failed: false,
     order,
     ...(input !== undefined && { input }),
-    errand: 0,
-    heard: [],
+    task: 0,
+    responses: [],
     printed: [],
-    complaints: [],
+    errors: [],
   };
   turn.state = { ...turn.state, commands: [...turn.state.commands, command] };
   note(turn, 'typed', { number, command: command.line });
@@ -198,7 +198,8 @@ function run(turn: KubectlTurn, order: Order): void {
 
 function goOn(turn: KubectlTurn, number: number, heard: Heard): void {
   const command = turn.state.commands[number - 1];
-  if (command !== undefined) proceed(turn, { ...command, heard: [...command.heard, heard] });
+  if (command !== undefined)
+    proceed(turn, { ...command, responses: [...command.responses, heard] });
 }
 
 /** Goes on to the next thing that has to be waited for, or to the command's end. */
@@ -207,7 +208,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
   for (;;) {
     const lines: string[] = [];
     const complaints: Complaint[] = [];
-    const { errand: position } = command;
+    const { task: position } = command;
     const rest: { left?: Draining } = {};
     const terminal: Terminal = {
       input: command.input,
@@ -220,7 +221,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
       },
       printed: command.printed,
       print: (line) => lines.push(line),
-      fail: (fault) => complaints.push({ ...fault, errand: position }),
+      fail: (fault) => complaints.push({ ...fault, task: position }),
     };
     const errand = errandAt(command.order, position, terminal);
     if (errand === null) {
@@ -228,7 +229,7 @@ function proceed(turn: KubectlTurn, from: Running): void {
       return;
     }
     let step = errand.next();
-    for (const heard of command.heard) if (!step.done) step = errand.next(heard);
+    for (const heard of command.responses) if (!step.done) step = errand.next(heard);
     const output = [...command.printed, ...lines];
     for (const line of output.slice(command.output.length)) print(turn, command, line);
     command = { ...command, output };
@@ -241,10 +242,10 @@ function proceed(turn: KubectlTurn, from: Running): void {
     command = {
       ...done,
       ...rest,
-      errand: position + 1,
-      heard: [],
+      task: position + 1,
+      responses: [],
       printed: output,
-      complaints: [...command.complaints, ...complaints],
+      errors: [...command.errors, ...complaints],
     };
   }
 }
@@ -257,7 +258,7 @@ function fulfil(turn: KubectlTurn, wish: Wish, { number, order }: Running): void
 
 /** Errors are told together, behind everything else. */
 function end(turn: KubectlTurn, command: Running): void {
-  const errors = printComplaints(command.complaints);
+  const errors = printComplaints(command.errors);
   for (const line of errors) print(turn, command, line, true);
   const failed = errors.length > 0;
   const output = [...command.output, ...errors];

@@ -1,5 +1,6 @@
 import './heartbeats.css';
 import { useState } from 'react';
+import type { Action } from '../../../actions/registry';
 import { obstacleToActing } from '../../../store/acting';
 import { select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
@@ -9,7 +10,6 @@ import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { NARROW, SheetFigure, type Sheets, toldLayers, WIDE } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../ui/viewProps';
 import type { VigilView } from '../../controllers/views/vigil';
-import type { Action } from '../../../actions/registry';
 import { stripLayout } from './heartbeatsLayout';
 import { texts, type Words } from './heartbeatsTexts';
 

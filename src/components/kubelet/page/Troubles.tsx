@@ -1,8 +1,8 @@
+import { faultTexts, fillTexts } from '../../../actions/kubelet';
+import type { Action } from '../../../actions/registry';
 import { obstacleToActing } from '../../../store/acting';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import type { Action } from '../../list';
 import { FAULTS } from '../types';
-import { faultTexts, fillTexts } from '../verbs';
 
 /** What can go wrong on a machine, or with one of its pods (`pod/default/web`): too many deeds for the toolbar. */
 export function Troubles({ node, pod }: { node: string; pod?: string }) {

@@ -1,14 +1,14 @@
 import '../../../ui/styles/acting.css';
 import './bar.css';
 import { type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
+import type { Action } from '../../../actions/registry';
+import type { Lang } from '../../../i18n/text';
 import { obstacleToActing } from '../../../store/acting';
 import { networkOf } from '../../../store/selectors';
-import type { Lang } from '../../../store/view';
 import { Menu } from '../../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import type { Layout } from '../../../ui/pageLayout';
 import { useToolbar } from '../../../ui/useToolbar';
-import type { Action } from '../../list';
 import { typicalLatency } from '../../network/sim/latency';
 import type { LinkView } from '../../network/types';
 import type { LaneView } from '../laneView';

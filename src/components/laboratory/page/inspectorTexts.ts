@@ -1,4 +1,4 @@
-import type { Lang } from '../../../store/view';
+import type { Lang } from '../../../i18n/text';
 
 /** Words of the cards of a laboratory. Names of states, fields, machines and settings are the model's own. */
 export interface LabInspectorTexts {

@@ -1,4 +1,4 @@
-import type { Action } from '../../list';
+import type { Action } from '../../../actions/registry';
 
 /** A ready-made network of the laboratory, as a handful of deeds. */
 export interface Situation {

@@ -1,4 +1,4 @@
-import type { Lang } from '../../../store/view';
+import type { Lang } from '../../../i18n/text';
 
 /** What a lesson's picture says of its stores and readers. Numbers come with their units. */
 export interface StoryTexts {

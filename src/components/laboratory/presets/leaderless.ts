@@ -50,10 +50,6 @@ export const CASSANDRA: readonly Preset[] = [
     title: 'Cassandra, RF 3, ONE',
     operation: 'writes and reads at consistency level ONE',
     protocol: CASSANDRA_PROTOCOL,
-    caveat: {
-      en: 'Each request chooses its level; current drivers default to LOCAL_ONE. Concurrent writes are settled by wall clocks.',
-      ko: '일관성 수준은 요청마다 골라요. 요즘 드라이버의 기본값은 LOCAL_ONE이에요. 동시에 쓴 값은 벽시계로 가려요.',
-    },
     note: 'AP',
     paper: 'PA/EL',
     sources: [
@@ -71,10 +67,6 @@ export const CASSANDRA: readonly Preset[] = [
     title: 'Cassandra, RF 3, QUORUM',
     operation: 'writes and reads at consistency level QUORUM',
     protocol: { ...CASSANDRA_PROTOCOL, r: 2, w: 2, readRepair: 'blocking' },
-    caveat: {
-      en: 'The same cluster as with ONE, now refusing a minority. Clocks still decide between concurrent writes, and there is no compare-and-set (lightweight transactions use Paxos).',
-      ko: 'ONE과 같은 클러스터지만 이제 소수 쪽 요청을 거절해요. 동시에 쓴 값은 여전히 시계로 가리고, 비교 후 쓰기는 Paxos를 쓰는 경량 트랜잭션의 몫이에요.',
-    },
     note: 'AP',
     paper: null,
     sources: CASSANDRA_SOURCES,
@@ -132,10 +124,6 @@ export const DYNAMO: readonly Preset[] = [
       antiEntropy: 10 * SECONDS,
       detector: 300 * MILLISECONDS,
     },
-    caveat: {
-      en: 'Not DynamoDB. R + W > N promises nothing here: with a sloppy quorum reads and writes may meet on different nodes.',
-      ko: 'DynamoDB와는 다른 시스템이에요. 느슨한 쿼럼에서는 읽기와 쓰기가 서로 다른 노드에 갈 수 있어서 R + W > N이어도 보장이 없어요.',
-    },
     note: null,
     paper: 'PA/EL',
     sources: [
@@ -157,10 +145,6 @@ export const DYNAMO: readonly Preset[] = [
     title: 'Riak KV, default quorums, allow_mult true',
     operation: 'writes and reads of a bucket that keeps siblings',
     protocol: RIAK_PROTOCOL,
-    caveat: {
-      en: 'Nothing acknowledged vanishes, but a read can return several values and the application has to merge them.',
-      ko: '성공 응답을 받은 값은 사라지지 않아요. 대신 읽을 때 값이 여럿 올 수 있고 애플리케이션이 합쳐야 해요.',
-    },
     note: 'AP',
     paper: 'PA/EL',
     sources: [...RIAK_SOURCES, ABADI],
@@ -170,10 +154,6 @@ export const DYNAMO: readonly Preset[] = [
     title: 'Riak KV, default quorums, allow_mult false',
     operation: 'writes and reads of a bucket without siblings',
     protocol: { ...RIAK_PROTOCOL, resolve: 'lww' },
-    caveat: {
-      en: 'Simpler reads, paid for with acknowledged writes that vanish when two clients write at once. The default bucket type works like this.',
-      ko: '읽기는 단순해지지만, 두 클라이언트가 동시에 쓰면 성공 응답을 받은 값도 사라져요. 기본 버킷 타입이 이렇게 동작해요.',
-    },
     note: 'AP',
     paper: null,
     sources: RIAK_SOURCES,
@@ -216,10 +196,6 @@ export const DYNAMODB: readonly Preset[] = [
     title: 'DynamoDB, one region, default reads',
     operation: 'writes; eventually consistent reads',
     protocol: DYNAMODB_PROTOCOL,
-    caveat: {
-      en: 'Not Dynamo: a leader orders all writes. Three replicas in the real service; timings are not published.',
-      ko: 'Dynamo와 달리 리더가 모든 쓰기의 순서를 정해요. 실제 서비스는 복제본이 셋이고, 시간 값은 공개되지 않았어요.',
-    },
     note: 'AP',
     paper: null,
     sources: DYNAMODB_SOURCES,
@@ -229,10 +205,6 @@ export const DYNAMODB: readonly Preset[] = [
     title: 'DynamoDB, one region, ConsistentRead',
     operation: 'writes; strongly consistent reads',
     protocol: { ...DYNAMODB_PROTOCOL, reads: 'lease' },
-    caveat: {
-      en: 'The same table as with default reads: one flag on one request moves it from stale reads to refused ones.',
-      ko: '기본 읽기와 같은 테이블이에요. 요청에 옵션 하나를 붙이면 옛 값 대신 거절이 돌아와요.',
-    },
     note: 'AP',
     paper: null,
     sources: DYNAMODB_SOURCES,
@@ -242,10 +214,6 @@ export const DYNAMODB: readonly Preset[] = [
     title: 'DynamoDB global table, eventual consistency',
     operation: 'writes and reads in any region',
     protocol: { kind: 'multiMaster', syncEvery: 1 * SECONDS, merge: 'lww' },
-    caveat: {
-      en: 'Of two concurrent writes in two regions one vanishes, although both were acknowledged. Each region counts as one node here.',
-      ko: '두 리전에서 동시에 쓰면 둘 다 성공 응답을 받아도 하나는 사라져요. 여기서는 리전 하나를 노드 하나로 봐요.',
-    },
     note: 'AP',
     paper: null,
     sources: [
@@ -269,10 +237,6 @@ export const COUCHDB: readonly Preset[] = [
     title: 'CouchDB, continuous replication between databases',
     operation: 'writes and reads at the local database',
     protocol: { kind: 'multiMaster', syncEvery: 500 * MILLISECONDS, merge: 'revTree' },
-    caveat: {
-      en: 'All databases pick the same winner without asking each other; losers stay as conflicts until somebody resolves them. Inside one CouchDB cluster quorums are used instead.',
-      ko: '데이터베이스끼리 묻지 않아도 모두 같은 승자를 골라요. 진 값은 누가 정리할 때까지 충돌로 남아요. 한 CouchDB 클러스터 안에서는 대신 쿼럼을 써요.',
-    },
     note: 'AP',
     paper: null,
     sources: [

@@ -8,8 +8,6 @@ export interface Preset {
   /** The operations that a label of this preset is about. */
   readonly operation: string;
   readonly protocol: ProtocolSpec;
-  /** What a label would hide. */
-  readonly caveat: { readonly en: string; readonly ko: string };
   /** Where the study note files the product; null = the note does not name it. */
   readonly note: 'CA' | 'CP' | 'AP' | null;
   /** The PACELC class that Abadi's paper gives this product as it came by default; null = none. */

@@ -1,9 +1,8 @@
 import './draft.css';
 import { type PointerEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import type { Action } from '../../../actions/registry';
 import { HatchPattern } from '../../../ui/Drawing';
 import type { Point } from '../../etcd/page/ringGeometry';
-import type { Action } from '../../list';
-import type { CutTool, NetworkTexts } from '../texts';
 import {
   type Cutting,
   continued,
@@ -18,6 +17,7 @@ import {
   toggled,
 } from './cutting';
 import { drawDraft } from './draw';
+import type { CutTool, NetworkTexts } from './texts';
 
 interface CutOverlayProps {
   /** In the units of the drawing below. */

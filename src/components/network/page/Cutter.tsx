@@ -1,4 +1,5 @@
 import { type ReactNode, useCallback } from 'react';
+import type { Action } from '../../../actions/registry';
 import type { Size } from '../../../scenario/panel';
 import { networkOf } from '../../../store/selectors';
 import { changeView } from '../../../store/store';
@@ -6,7 +7,6 @@ import type { Cutting } from '../../../store/view';
 import { part } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import type { Side } from '../../../ui/viewProps';
-import type { Action } from '../../../actions/registry';
 
 // Fetched with the first cut.
 const CutOverlay = part(async () => ({ default: (await import('./CutOverlay')).CutOverlay }));

@@ -2,9 +2,9 @@ import { networkOf } from '../../../store/selectors';
 import { CardHead, Fields } from '../../../ui/card';
 import { useCardSay } from '../../../ui/cardWords';
 import { useOrreryState } from '../../../ui/orrery';
-import { texts } from '../texts';
 import type { LinkView } from '../types';
 import { endsOfLink, printLatency, printMillis, printShare } from './printLink';
+import { texts } from './texts';
 
 /** A link between two members, both directions in full; it is edited in the network panel. */
 export default function LinkCard({ id }: { id: string }) {

@@ -1,7 +1,6 @@
 import './network.css';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import type { Action } from '../../list';
-import type { EditorColumn, NetworkTexts } from '../texts';
+import type { Action } from '../../../actions/registry';
 import type { LinkView, NetworkView } from '../types';
 import {
   ALL,
@@ -22,6 +21,7 @@ import {
   printMillis,
   printShare,
 } from './printLink';
+import type { EditorColumn, NetworkTexts } from './texts';
 
 /** The link that is selected: both of its directions, and how to cut and mend each. */
 export function LinkDetail({

@@ -2,6 +2,7 @@ import './network.css';
 import './draft.css';
 import type { KeyboardEvent, RefObject } from 'react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Action } from '../../../actions/registry';
 import { changeView } from '../../../store/store';
 import { makeTabStop, neighbour, stepOf } from '../../../ui/arrows';
 import { HatchPattern } from '../../../ui/Drawing';
@@ -10,9 +11,6 @@ import { usePicking } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
 import type { ObjectSource } from '../../etcd/page/world';
 import { leadersOf } from '../../etcd/page/world';
-import type { Action } from '../../../actions/registry';
-import type { Lang, NetworkTexts } from './texts';
-import { texts as allTexts } from './texts';
 import type { NetworkView } from '../types';
 import { CutTools, useCutGesture } from './CutOverlay';
 import { useCutting } from './Cutter';
@@ -24,6 +22,8 @@ import type { CanvasInput } from './layout';
 import { layoutNetwork, readNetwork } from './layout';
 import { PresetMenu } from './presets';
 import { printSeconds, printShare, rowsOf } from './printLink';
+import type { Lang, NetworkTexts } from './texts';
+import { texts as allTexts } from './texts';
 
 interface NetworkPanelProps {
   readonly objects: ObjectSource;

@@ -1,6 +1,6 @@
-import type { Action } from '../../list';
-import type { EditorColumn, FaultKind } from '../texts';
+import type { Action } from '../../../actions/registry';
 import type { LinkQuality, LinkView } from '../types';
+import type { EditorColumn, FaultKind } from './texts';
 
 /** A field that cannot be understood, with its place. */
 export interface Fault {

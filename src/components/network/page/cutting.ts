@@ -1,3 +1,4 @@
+import type { Action } from '../../../actions/registry';
 import { arcPath } from '../../../ui/svg';
 import {
   type CutLine,
@@ -7,8 +8,7 @@ import {
   type Point,
   polygonPath,
 } from '../../etcd/page/ringGeometry';
-import type { Action } from '../../list';
-import type { CutTool } from '../texts';
+import type { CutTool } from './texts';
 
 /** A member in the drawing's units. */
 export interface Placed extends Point {

@@ -1,15 +1,15 @@
+import type { Process } from '../../../actions/definition';
 import { texts as raftTexts } from '../../etcd/page/raftTexts';
 import { type Axes, onRing, type Point } from '../../etcd/page/ringGeometry';
 import { type Ground, layoutGround } from '../../etcd/page/ringLayout';
 import { type ObjectSource, readWorld } from '../../etcd/page/world';
 import type { MemberView } from '../../etcd/types';
 import type { LaneView } from '../../laboratory/laneView';
-import type { ViewObject } from '../../list';
-import type { Process } from '../../verb';
-import type { Lang, NetworkTexts } from '../texts';
+import type { ViewObject } from '../../viewObject';
 import type { LinkView, NetworkView } from '../types';
 import { type Cutting, groupsOf, letterOf, type Placed } from './cutting';
 import { boundsOf, printLatency, printShare } from './printLink';
+import type { Lang, NetworkTexts } from './texts';
 
 /** All marks of the canvas, in its own units. Members stand as in the Raft ring. */
 export interface NetworkMarks {

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import type { Action } from '../../list';
-import type { NetworkTexts, PresetName } from '../texts';
+import type { Action } from '../../../actions/registry';
 import { printLatency, printMillis, printShare, printSpan } from './printLink';
+import type { NetworkTexts, PresetName } from './texts';
 
 /** Ready-made networks, each with what it does. */
 export function PresetMenu({

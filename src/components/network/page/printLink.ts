@@ -1,5 +1,5 @@
-import type { NetworkTexts } from '../texts';
 import type { LatencyModel, LinkView, NetworkView } from '../types';
+import type { NetworkTexts } from './texts';
 
 /** Numbers with their units, as the panel prints them; the same in both languages. */
 

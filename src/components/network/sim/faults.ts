@@ -1,4 +1,5 @@
 import type { Component, Effect, Note, Occurrence, Posting } from '../../../kernel/types';
+import type { FlapperBody } from '../flapper';
 import type { NetworkAction } from '../types';
 import { redial, wake } from './connections';
 import { linkKey, machineId } from './links';
@@ -98,12 +99,6 @@ function reach(net: NetworkState, a: string, b: string): boolean {
   return !isCutBetween(net, a, b) || !isCutBetween(net, b, a);
 }
 
-/**
- * The hand that pulls a cable out and plugs it in again: cuts a member off and lets it back, for half a
- * round each. Every change is an event of the run, so that one sees what it causes.
- */
-export const FLAPPER = 'you/flapper';
-
 export interface FlapperState {
   /** Members that flap, with the length of a round in microseconds. */
   readonly flaps: Readonly<Record<string, Flap>>;
@@ -113,16 +108,6 @@ interface Flap {
   readonly isOut: boolean;
   readonly members: readonly string[];
 }
-
-export type FlapperBody =
-  | {
-      readonly type: 'FLAP';
-      readonly target: string;
-      readonly every: number;
-      readonly members: readonly string[];
-    }
-  | { readonly type: 'TURN'; readonly target: string }
-  | { readonly type: 'REST' };
 
 export const restingFlapper: FlapperState = { flaps: {} };
 

@@ -13,8 +13,8 @@ import {
   tuned,
   type WrittenProfile,
 } from '../schedulerConfig';
+import { HEAVIEST, LONGEST_EXPRESSION } from '../scoringLimits';
 import type { Mistake } from '../sim/cel';
-import { HEAVIEST, LONGEST_EXPRESSION } from '../verbs';
 import './scoringForm.css';
 
 /** They hold in any cluster: a label that is missing is no error in them. */

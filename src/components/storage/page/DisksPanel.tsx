@@ -1,5 +1,6 @@
 import './disks.css';
 import { Fragment, useEffect, useState } from 'react';
+import type { Action } from '../../../actions/registry';
 import { obstacleToActing } from '../../../store/acting';
 import { select } from '../../../store/store';
 import { useAsked } from '../../../ui/asking';
@@ -9,7 +10,6 @@ import { drawMarks, highlighted } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { toldLayers } from '../../../ui/Sheets';
 import type { PanelProps, Side } from '../../../ui/viewProps';
-import type { Action } from '../../../actions/registry';
 import type { DiskRow, DisksView, Thing } from '../diskScenery';
 import { COLUMNS, layoutDisks, sheets } from './DisksFigure';
 import { releaseOf, texts, whyOf } from './diskTexts';

@@ -1,3 +1,4 @@
+import { dispatchAction } from '../../../../src/actions/registry';
 import { clusterSystem, startCluster } from '../../../../src/components/cluster';
 import type { ClusterWorld } from '../../../../src/components/contract';
 import type { WatchResponseBody } from '../../../../src/components/etcd/kv/types';
@@ -33,7 +34,12 @@ export class Cluster {
     });
     if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
     const { cluster } = read.scenario;
-    this.system = clusterSystem({ timed: [], conditional: [] }, cluster, partsFor(cluster));
+    this.system = clusterSystem(
+      { timed: [], conditional: [] },
+      cluster,
+      partsFor(cluster),
+      dispatchAction,
+    );
     this.world = startCluster(this.system, cluster, partsFor(cluster), 42, []);
     this.run(this.world.at + 5 * SECOND);
   }

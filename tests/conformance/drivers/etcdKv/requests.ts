@@ -1,4 +1,4 @@
-import { digestOf } from '../../../../src/components/etcd/kv/auth';
+import { digestOf } from '../../../../src/components/etcd/kv/passwordDigest';
 import type { KvRequest, LocalRequest, Permission } from '../../../../src/components/etcd/kv/types';
 import { prefixInterval } from '../../../../src/components/etcd/mvcc/keys';
 import type { Compare, Interval, TxnOp } from '../../../../src/components/etcd/mvcc/types';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Action } from '../../../../src/actions/registry';
 import type { ClusterWorld } from '../../../../src/components/contract';
 import type { TimelineNode } from '../../../../src/components/laboratory/protocols/recordTimeline';
 import type { MultiMasterSpec, TimelineSpec } from '../../../../src/components/laboratory/types';
-import type { Action } from '../../../../src/components/list';
 import { innerOf, judgedLane, missing, replicaOf } from '../heard';
 import { cut, FIVE, heal, lab, MS, records, S } from '../lab';
 import { REST } from './scenarios';

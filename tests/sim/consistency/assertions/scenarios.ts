@@ -1,4 +1,4 @@
-import type { Action } from '../../../../src/components/list';
+import type { Action } from '../../../../src/actions/registry';
 import { cut, flap, type Given, heal } from '../lab';
 
 /** The design's scenarios in short: healthy until 3 s, a fault until 9 s, healed until 12 s. */

@@ -1,9 +1,9 @@
 import { useState } from 'react';
+import type { Action } from '../../../../actions/registry';
 import { pathOf } from '../../../../kube/api';
 import { obstacleToActing } from '../../../../store/acting';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { Speaker } from '../../../kubectl/types';
-import type { Action } from '../../../list';
 import type { Cast } from '../../gateScenery';
 import type { Passage } from '../../passages';
 import type { GateTexts } from './gateTexts';

@@ -1,6 +1,6 @@
 import { FLAG_NAMES, type FlagName } from '../../commandLine';
-import { flagOf } from '../../flags';
 import type { Fate, Passage, Step } from '../../passages';
+import { flagOf } from '../flagTexts';
 
 /** The words of the request pipeline. What a server has printed stays as it is. */
 

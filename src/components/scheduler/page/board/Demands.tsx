@@ -1,3 +1,5 @@
+import { printAmount, refusalTexts, shortKey } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
 import { requirementsOf } from '../../../../kube/labelSelectors';
 import type {
   NodeSelectorTerm,
@@ -6,8 +8,6 @@ import type {
   PodAffinityTerm,
   Requirement,
 } from '../../../../kube/types';
-import type { Lang } from '../../../../store/view';
-import { printAmount, refusalTexts, shortKey } from '../../refusalWords';
 import type { ByPlugin } from '../../schedulerConfig';
 import { requestsOf } from '../../sim/podRequests';
 import { boardTexts } from './boardTexts';

@@ -1,5 +1,7 @@
 import { memo, useMemo, useState } from 'react';
-import type { Lang } from '../../../../store/view';
+import { printAmount, refusalTexts, sayRefusal } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
+import { distinctRefusals } from '../../distinctRefusals';
 import {
   itemAt,
   type MatrixView,
@@ -9,7 +11,6 @@ import {
   type Verdict,
   verdictOf,
 } from '../../matrixView';
-import { distinctRefusals, printAmount, refusalTexts, sayRefusal } from '../../refusalWords';
 import type { Review } from '../../types';
 import { counts, type Link, letterOf } from './FailedMessage';
 import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';

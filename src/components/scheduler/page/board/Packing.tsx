@@ -11,11 +11,11 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { Lang } from '../../../../store/view';
+import { printAmount, sayRefusal } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
 import { pointIn, zoomAt } from '../../../../ui/size';
 import { itemAt, namesOf } from '../../matrixView';
 import type { Box, Extent, PackingView } from '../../nodeViews';
-import { printAmount, sayRefusal } from '../../refusalWords';
 import { boardTexts, podName } from './boardTexts';
 import { bringIntoView, FEW, moved, useLetters } from './NodeGrid';
 import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';

@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
-import type { Lang } from '../../../../store/view';
+import { sayRefusal } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
 import { itemAt } from '../../matrixView';
 import type { ProfilesView } from '../../nodeViews';
-import { sayRefusal } from '../../refusalWords';
 import type { NodeReview } from '../../types';
 import { boardTexts } from './boardTexts';
 import { matrixTexts } from './matrixTexts';

@@ -1,8 +1,8 @@
 import { memo, type ReactNode } from 'react';
+import { sayRefusal } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
 import { keyOf } from '../../../../kube/api';
-import type { Lang } from '../../../../store/view';
 import type { Board, Lane, Some, Waiting } from '../../board';
-import { sayRefusal } from '../../refusalWords';
 import { boardTexts, podName } from './boardTexts';
 
 const LANES = ['inFlight', 'active', 'backoff', 'unschedulable', 'gated'] as const;

@@ -1,5 +1,5 @@
-import type { Lang } from '../../../../store/view';
-import { printAmount, shortKey } from '../../refusalWords';
+import { printAmount, shortKey } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
 import type { NodeScore, PluginScore } from '../../types';
 import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
 

@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
-import type { Lang } from '../../../../store/view';
+import { sayRefusal, shortKey } from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
 import { itemAt } from '../../matrixView';
 import type { Branch, TopologyView } from '../../nodeViews';
-import { sayRefusal, shortKey } from '../../refusalWords';
 import { boardTexts } from './boardTexts';
 import { type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
 

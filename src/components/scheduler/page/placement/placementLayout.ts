@@ -1,6 +1,6 @@
+import { shortKey } from '../../../../explain/refusalWords';
 import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from '../../../../ui/marks';
 import type { StagedPod } from '../../placement';
-import { shortKey } from '../../refusalWords';
 import { footOf } from './placementFoot';
 import {
   type Frame,

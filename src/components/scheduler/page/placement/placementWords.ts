@@ -1,8 +1,8 @@
+import { printAmount, sayRefusal, shortKey } from '../../../../explain/refusalWords';
 import type { NodeSelectorTerm, PodAffinityTerm, PodSpec } from '../../../../kube/types';
 import type { NumbersOf } from '../../../../ui/viewProps';
-import type { StagedNode, StagedPod } from '../../placement';
-import { printAmount, sayRefusal, shortKey } from '../../../../explain/refusalWords';
 import { distinctRefusals } from '../../distinctRefusals';
+import type { StagedNode, StagedPod } from '../../placement';
 import type { NodeReview, PluginRefusal } from '../../types';
 import { type Cast, castOf, isWaiting, type Stage } from './placementFrame';
 
