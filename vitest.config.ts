@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { defineConfig, type Plugin } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { THRIFT as execArgv } from './scripts/thrift.mjs';
 
@@ -25,27 +25,6 @@ class LongFirst extends BaseSequencer {
   }
 }
 
-/**
- * Vitest reads an imported name through a getter at each use, which is much of a simulation's time. Our modules stand in
- * no circle and export nothing that changes, so each name can be read once.
- */
-const bindImports: Plugin = {
-  name: 'bind-imports',
-  enforce: 'post',
-  transform: {
-    filter: { id: /\/src\/.*\.ts$/ },
-    handler: (code) => ({
-      code: code.replace(
-        /^import (\{[^}]*\}) from ("\.[^"]+");/gm,
-        (_all, names: string, from: string, at: number) =>
-          `import * as $${at} from ${from}; const ${names.replaceAll(' as ', ': ')} = $${at};`,
-      ),
-      // Every line stays where it was.
-      map: null,
-    }),
-  },
-};
-
 export default defineConfig({
   test: {
     // By itself it would leave one of two cores idle.
@@ -53,7 +32,6 @@ export default defineConfig({
     sequence: { sequencer: LongFirst },
     projects: [
       {
-        plugins: [bindImports],
         test: {
           name: 'node',
           // Its modules hold no state but code that was fetched: files may share them, and what they have run.
@@ -67,7 +45,6 @@ export default defineConfig({
         },
       },
       {
-        plugins: [bindImports],
         test: {
           // These mount React and replace globals: they share modules only with each other.
           name: 'mounted',
