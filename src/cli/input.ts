@@ -3,6 +3,7 @@ import { suggestion } from '../components/suggest';
 import type { Route } from '../link/link';
 import { parseLink } from '../link/link';
 import { holdsLink } from '../link/repair';
+import type { ProofClaim } from '../player/types';
 import type { Finding } from '../scenario/findings';
 import { type UnpackedBranch, unpackBranches } from '../scenario/packedBranches';
 import { pathText, readDocument } from '../scenario/read';
@@ -15,9 +16,8 @@ const SHIPPED = new URL('../../public/scenarios/', import.meta.url);
 const EXAMPLES = new URL('../examples/', SHIPPED);
 
 /** What a link says of the world after so many events, and the engine that said it. */
-export interface Proof {
+export interface Proof extends ProofClaim {
   readonly step: number;
-  readonly fingerprint: string;
   readonly engine: string | null;
 }
 
@@ -94,11 +94,11 @@ async function fromLink(source: string, overrides: Overrides): Promise<Loaded> {
   if ('errors' in scenario) return scenario;
   const { branches, findings } = unpackBranches(link.view.actions, scenario.scenario);
   if (findings.length > 0) return { errors: findings.map(sayFinding) };
-  const { k: step, fingerprint, engine = null } = link.view;
+  const { k: step, t: at, fingerprint, engine = null, way = '' } = link.view;
   const isProven = step !== undefined && fingerprint !== undefined;
   const isSameRun = overrides.seed === null && overrides.until === null;
   return {
-    ...(isProven && isSameRun && { proof: { step, fingerprint, engine } }),
+    ...(isProven && isSameRun && { proof: { step, at, fingerprint, engine, way } }),
     input: inputOf(
       scenario.scenario,
       { ...overrides, seed: overrides.seed ?? link.view.seed ?? null },

@@ -8,9 +8,9 @@ import { lineHasher } from '../kernel/sha256';
 import type { Pod } from '../kube/types';
 import { ENGINE } from '../link/link';
 import { BOUNDS, boundsUpTo } from '../player/bounds';
+import { checkProof } from '../player/fingerprint';
 import { gapsOf } from '../player/gaps';
 import type { History } from '../player/history';
-import { fingerprintOf } from '../player/inquiry';
 import { allAnswers, resolveMoment, resolveStep } from '../player/lesson';
 import { lessonDoubts } from '../player/lessonDoubts';
 import type { BranchOf } from '../player/runs';
@@ -90,7 +90,7 @@ export async function simulate(
   const traceHash =
     options.hash || options.json || options.trace !== null ? traceOf(history, options.trace) : null;
   const protocols = protocolsOf(history, options.histories);
-  const proof = options.proof && replayed(options.proof, history);
+  const proof = options.proof && (await replayed(options.proof, history));
   const failed =
     history.failure !== null ||
     expectations.some(({ ok }) => !ok) ||
@@ -112,12 +112,22 @@ export async function simulate(
 }
 
 /** `found` = the fingerprint here; null = this run ends before. */
-function replayed(proof: Proof, history: History) {
-  const found = proof.step > history.length ? null : fingerprintOf(history.worldAt(proof.step));
-  return { ...proof, found, ok: found === proof.fingerprint };
+async function replayed(proof: Proof, history: History) {
+  const { step, fingerprint, engine } = proof;
+  const result =
+    step > history.length ? { found: null, ok: false } : await checkProof(history, step, proof);
+  return { step, fingerprint, engine, ...result };
 }
 
-function sayProof({ ok, step, fingerprint, found, engine }: ReturnType<typeof replayed>): string {
+function sayProof({
+  ok,
+  step,
+  fingerprint,
+  found,
+  engine,
+}: Awaited<ReturnType<typeof replayed>>): string {
+  if (ok && found !== fingerprint)
+    return `✓ the run has the link's ${step} events; its older kind of fingerprint is not compared`;
   if (ok) return `✓ fingerprint ${found} after ${step} events, as the link says`;
   const here = found === null ? 'the run ends before' : `here it is ${found}`;
   const why =

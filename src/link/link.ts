@@ -272,7 +272,7 @@ const FIELDS: Readonly<Record<string, Field>> = {
   free: { name: 'free', read: (text) => (text === '1' ? true : null), help: 'write 1' },
   h: {
     name: 'fingerprint',
-    read: (text) => (/^[0-9a-f]{8}$/.test(text) ? text : null),
+    read: (text) => (/^t?[0-9a-f]{8}$/.test(text) ? text : null),
     help: 'write eight hex digits',
   },
   w: {

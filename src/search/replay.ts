@@ -1,9 +1,8 @@
 import type { Parts } from '../components/contract';
 import { writtenDuration } from '../components/values';
 import type { Lang } from '../i18n/text';
-import { canonicalJson } from '../kernel/json';
 import { runUntil } from '../kernel/run';
-import { sha256Hex } from '../kernel/sha256';
+import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../kernel/traceDigest';
 import type { Micros } from '../kernel/types';
 import { compile } from '../scenario/compile';
 import { lookUp } from '../scenario/outcome';
@@ -26,7 +25,10 @@ export function shownOf({ plan, done, peak }: Trial, search: Search, parts: Part
   const document = { ...plain, until, timeline: [...own, ...added] };
   const scenario = scenarioOf(document);
   const { system, world } = compile({ scenario, seed: plan.seed, actions: [] }, parts);
-  const there = runUntil(system, world, { step });
+  let digest = EMPTY_DIGEST;
+  const there = runUntil(system, world, { step }, (event) => {
+    digest = addToDigest(digest, event);
+  });
   if (there.at !== at) throw new Error('a run that was found plays otherwise from its document');
   const timed = scenario.timeline.map(({ at, action }) => ({ at: at ?? 0, action }));
   const before = timed.slice(0, own.length).filter((one) => one.at <= at);
@@ -46,7 +48,7 @@ export function shownOf({ plan, done, peak }: Trial, search: Search, parts: Part
     ...{ document, at, step, about, near },
     says: said,
     setup: search.staged?.setup ?? null,
-    fingerprint: sha256Hex(canonicalJson(there)).slice(0, 8),
+    fingerprint: formatFingerprint(digest),
     deeds: timed.slice(own.length),
     given: isTold ? before : null,
     settings: Object.fromEntries(changed),

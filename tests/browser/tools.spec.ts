@@ -219,7 +219,7 @@ test.describe('a proof that does not fit', () => {
       await open(page, '#/s/minority-leader?t=4.1s');
       const link = await copiedLink(page);
       await page.goto('about:blank');
-      await page.goto(link.replace(/h=[0-9a-f]{8}/, 'h=00000000'));
+      await page.goto(link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
       const notice = page.locator('[data-notice="mismatch"]');
       await expect(notice).toContainText(
         `This link was made with engine ${ENGINE}, as it runs here.`,
@@ -237,7 +237,7 @@ test.describe('a proof that does not fit', () => {
     const link = await copiedLink(page);
     // The second half of the way is another one, as a changed rule of a newer engine would make it.
     const changed = link
-      .replace(/h=[0-9a-f]{8}/, 'h=00000000')
+      .replace(/h=t[0-9a-f]{8}/, 'h=t00000000')
       .replace(/e=[\w.]+/, 'e=1')
       .replace(/(w=[^&~]+~[\w-]{24})[\w-]{24}/, `$1${'A'.repeat(24)}`);
     await page.goto('about:blank');

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { lastNoted } from '../../src/components/noted';
+import { canonicalJson } from '../../src/kernel/json';
+import { sha256Hex } from '../../src/kernel/sha256';
 import { InProcessPlayer } from '../../src/player/inProcess';
-import { fingerprintOf, inquire } from '../../src/player/inquiry';
+import { computeStateFingerprint } from '../../src/player/legacyFingerprint';
 import { nextTask } from '../../src/player/nextTask';
-import type { Place } from '../../src/player/runs';
 import type { RunView } from '../../src/player/types';
 import { readDocument } from '../../src/scenario/read';
 import type { UserAction } from '../../src/scenario/types';
@@ -94,19 +95,16 @@ test('what is noted after the first question is found too', () => {
   expect(lastNoted(history, history.length, reason, about)).toBe(event?.id);
 });
 
-test('the fingerprint of a large world lets others have their turn, and is the same', async () => {
+test('the state fingerprint of a large world lets others have their turn, and is the same', async () => {
   const history = historyFor({ scenario, seed: 3, actions: [], now: 3 * SECOND });
   history.complete();
-  const ask = (world: object) => inquire({ world } as Place, 'fingerprint', {});
-  // Fetching the answers takes turns as well.
-  await ask(history.last);
   const world = { ...history.last, ballast: Array(40).fill('x'.repeat(100_000)) };
   let answer: unknown;
-  void ask(world).then((found) => {
+  void computeStateFingerprint(world).then((found) => {
     answer = found;
   });
   let turns = 0;
   for (; answer === undefined; turns += 1) await nextTask();
   expect(turns).toBeGreaterThan(10);
-  expect(answer).toEqual({ fingerprint: fingerprintOf(world) });
+  expect(answer).toBe(sha256Hex(canonicalJson(world)).slice(0, 8));
 });

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { shippedIds } from '../../src/cli/input';
-import { fingerprintOf } from '../../src/player/inquiry';
+import { formatFingerprint } from '../../src/kernel/traceDigest';
 import { lookUp, outcomeOf } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
 import { action, KINDS, RULES } from '../../src/scenario/schema';
@@ -48,7 +48,7 @@ function expectShrunk({ document, step, fingerprint, deeds }: Shown): void {
     0,
     expect.toSatisfy((count) => count > 0),
   ]);
-  expect(fingerprintOf(history.worldAt(step))).toBe(fingerprint);
+  expect(formatFingerprint(history.digests.at(step))).toBe(fingerprint);
   expect(deeds.length).toBeLessThanOrEqual(5);
   const timeline = document.timeline as readonly Written[];
   for (const left of timeline) {

@@ -12,6 +12,7 @@ import type { Proof, Session } from '../../store/services/session';
 import { shownPanels } from '../../store/shownPanels';
 import { type State, type Store, select } from '../../store/store';
 import { nothingOpen } from '../../store/view';
+import { later } from '../../ui/later';
 import { numbersOf } from '../lesson/segments';
 import type { LiveRun } from './liveRun';
 import { type Resolution, resolve, writePanels } from './resolve';
@@ -37,6 +38,8 @@ interface Parts {
 }
 
 const quietMillis = 400;
+/** Packing imports every action definition, which home and lessons do not need. */
+const loadPacking = later(() => import('../../scenario/packing'));
 
 export function createAddress({ bar, store, session, library }: Parts): Address {
   let read = 0;
@@ -120,7 +123,8 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
   }
 
   /** Compares what a link says about its moment with the replay here. */
-  async function prove({ fingerprint, engine, way }: Proof, moment: SeekTarget): Promise<void> {
+  async function prove({ engine, ...claim }: Proof, moment: SeekTarget): Promise<void> {
+    const { fingerprint, way } = claim;
     const { run: shown, playback } = store.getState();
     if (shown === null) return;
     // A far moment is still being computed, and the viewer may go elsewhere meanwhile.
@@ -128,8 +132,8 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       await session.settled();
       if (!isAt(store.getState(), moment)) return;
     }
-    const found = await session.query('fingerprint', {});
-    if (found.fingerprint === fingerprint) return;
+    const { found, ok } = await session.query('proof', claim);
+    if (ok) return;
     const { at } = store.getState().instant;
     const departs = await session.query('departs', { way });
     const { place } = store.getState();
@@ -142,7 +146,7 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       own: ENGINE,
       at,
       said: fingerprint,
-      found: found.fingerprint,
+      found,
       hasWay: way !== '',
       departs,
     };
@@ -349,8 +353,7 @@ async function branchesOf({ run, branches, beside }: State): Promise<Partial<Lin
   const grown = branches.list.filter(
     ({ name, actions, parent }) => parent !== null && own.get(name) !== actions,
   );
-  // It knows every verb and lies with them: whoever has done something has it already.
-  const packing = grown.length === 0 ? null : await import('../../scenario/packing');
+  const packing = grown.length === 0 ? null : await loadPacking();
   const actions = packing?.packBranches(grown, own.size);
   const opens = own.size === 0 ? (grown.at(-1)?.name ?? 'A') : 'A';
   const split = beside?.name ?? null;

@@ -200,8 +200,10 @@ async function readBranches(packed: unknown, scenario: Scenario): Promise<Unpack
 }
 
 /** What a link says that its moment looks like; null = nothing. */
-function proofOf({ fingerprint, engine, way }: LinkView): Opening['proof'] {
-  return fingerprint === undefined ? null : { fingerprint, engine: engine ?? '', way: way ?? '' };
+function proofOf({ fingerprint, engine, way, k, t }: LinkView): Opening['proof'] {
+  return fingerprint === undefined
+    ? null
+    : { fingerprint, engine: engine ?? '', way: way ?? '', step: k, at: t };
 }
 
 /** `k` wins over `t`, `t` over the lesson step; a link that names no moment opens the lesson at its beginning. */

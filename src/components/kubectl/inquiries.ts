@@ -110,8 +110,8 @@ function linesOf(object: object): Lines {
 
 function sentBy(command: Running | undefined): Copy['sent'] {
   if (command === undefined) return null;
-  const { number, endedAt, failed, complaints } = command;
-  const { status, text = '' } = complaints[0] ?? {};
+  const { number, endedAt, failed, errors } = command;
+  const { status, text = '' } = errors[0] ?? {};
   return {
     number,
     state: endedAt === null ? 'waiting' : failed ? 'refused' : 'accepted',

@@ -166,7 +166,7 @@ export interface Job {
   /** The files when it began. */
   readonly texts: SortedMap<string>;
   readonly stdin: string | undefined;
-  readonly heard: readonly (readonly [Micros, Heard])[];
+  readonly responses: readonly (readonly [Micros, Heard])[];
   /** The request of its watch; '' = none. */
   readonly stream: string;
   /** The server has taken it. */
@@ -183,15 +183,15 @@ export interface Running extends Command {
   /** The saved file that it names, as that was when it was typed. */
   readonly input?: SavedFile;
   /** Which of its errands it is at; `apply` has one for each object. */
-  readonly errand: number;
+  readonly task: number;
   /** What the errand before has left to this one. */
   readonly left?: Draining;
   /** What this errand has heard so far. */
-  readonly heard: readonly Heard[];
+  readonly responses: readonly Heard[];
   /** What was printed before this errand. */
   readonly printed: readonly string[];
   /** Told at the end, together. */
-  readonly complaints: readonly Complaint[];
+  readonly errors: readonly Complaint[];
 }
 
 /** How a request went, or a stretch of waiting. */
@@ -205,7 +205,7 @@ export interface Heard {
 
 /** Why an errand has failed: a refusal by the server, or kubectl's own words. */
 export interface Complaint {
-  readonly errand: number;
+  readonly task: number;
   /** `error when creating "web.yaml"`; '' = the message stands alone. */
   readonly context: string;
   readonly status: Status | null;

@@ -39,7 +39,7 @@ export interface Place {
   readonly doing: 'attach' | 'detach' | null;
   /** When it gives up what it is doing, or tries again what has failed. */
   readonly until: Micros;
-  readonly failed: { readonly deed: 'attach' | 'detach'; readonly wait: Micros } | null;
+  readonly failed: { readonly operation: 'attach' | 'detach'; readonly wait: Micros } | null;
   /** Since when no pod there needs it; null = one does. */
   readonly unwantedSince: Micros | null;
   readonly isMounted: boolean;

@@ -90,7 +90,7 @@ function* played(
   let [world, until, pause] = [start, at + PATIENCE, start.step + SLICE];
   let command: Running | undefined;
   while (command?.endedAt == null) {
-    const { errand = 0, output = [] } = command ?? {};
+    const { task = 0, output = [] } = command ?? {};
     const next = history.suppose(
       world,
       { at: until, step: pause, when: ({ to }) => to === KUBECTL },
@@ -99,15 +99,15 @@ function* played(
     if (next.step === world.step) return { state: 'unanswered', why: '' };
     world = next;
     command = commandsIn(world).findLast(isIt);
-    printed[errand] = [...(printed[errand] ?? []), ...(command?.output.slice(output.length) ?? [])];
-    if ((command?.errand ?? 0) > errand) until = world.at + PATIENCE;
-    const lost = command?.complaints.find(
+    printed[task] = [...(printed[task] ?? []), ...(command?.output.slice(output.length) ?? [])];
+    if ((command?.task ?? 0) > task) until = world.at + PATIENCE;
+    const lost = command?.errors.find(
       ({ status, text }) => status === null && isOfConnection(text),
     );
     if (lost !== undefined) return { state: 'unanswered', why: lost.text };
     if (world.step < pause) continue;
     pause += SLICE;
-    yield errand;
+    yield task;
   }
   const took = command.endedAt - at;
   if (deed.do === 'kubectl') {
@@ -117,9 +117,9 @@ function* played(
       ? { state: 'over', fates: [fate], took }
       : { state: 'unanswered', why };
   }
-  const [before, after, { complaints }] = [byName(start), byName(world), command];
+  const [before, after, { errors: complaints }] = [byName(start), byName(world), command];
   const fates = deed.objects.map((manifest, i): Fate => {
-    const errors = complaints.filter(({ errand }) => errand === i).flatMap(errorsOf);
+    const errors = complaints.filter(({ task }) => task === i).flatMap(errorsOf);
     const lines = printed[i] ?? [];
     const said = errors.length > 0 ? '' : (lines.find((line) => !isWarning(line)) ?? '');
     const difference = said.endsWith(' configured')

@@ -30,10 +30,10 @@ export function typeLine(
     turn.state.texts,
   );
   const number = turn.state.commands.length + 1;
-  const job: Job = { texts, stdin, heard: [], stream: '', unread: [], isListening: false };
+  const job: Job = { texts, stdin, responses: [], stream: '', unread: [], isListening: false };
   const command: Line = {
     ...{ number, line, since: turn.now, endedAt: null, output: [], failed: false, said: [], job },
-    ...{ order: { verb: 'shell' }, errand: 0, heard: [], printed: [], complaints: [] },
+    ...{ order: { verb: 'shell' }, task: 0, responses: [], printed: [], errors: [] },
   };
   turn.state = { ...turn.state, texts, commands: [...turn.state.commands, command] };
   note(turn, 'typed', { number, command: line });
@@ -125,7 +125,7 @@ interface Playing {
  * By what they have heard so far. Playing a long command again after each answer would cost the square of its length; so
  * the generator is kept for whoever goes on from there first, and anybody else, such as another branch, plays it again.
  */
-const playing = new WeakMap<Job['heard'], Playing>();
+const playing = new WeakMap<Job['responses'], Playing>();
 
 function begin({ line, since, job }: Line, epoch: number): Playing {
   const done: Playing['done'] = { at: since, said: [], written: [] };
@@ -148,7 +148,7 @@ function begin({ line, since, job }: Line, epoch: number): Playing {
   return { program, step: program.next(), done };
 }
 
-function advance(one: Playing, [at, heard]: Job['heard'][number]): void {
+function advance(one: Playing, [at, heard]: Job['responses'][number]): void {
   Object.assign(one.done, { at, said: [], written: [] });
   one.step = one.program.next(heard);
 }
@@ -171,18 +171,18 @@ function* withDeletions(program: Program<number>): Program<number> {
 
 /** Goes on to the next thing that has to be waited for, or to the line's end. `news` null = it begins. */
 function proceed(turn: KubectlTurn, before: Line, news: Heard | null): void {
-  let one = playing.get(before.job.heard);
-  playing.delete(before.job.heard);
+  let one = playing.get(before.job.responses);
+  playing.delete(before.job.responses);
   if (one === undefined) {
     one = begin(before, turn.state.epoch);
-    for (const each of before.job.heard) advance(one, each);
+    for (const each of before.job.responses) advance(one, each);
   }
   const last = [turn.now, news as Heard] as const;
   if (news !== null) advance(one, last);
-  const heard = news === null ? before.job.heard : [...before.job.heard, last];
+  const heard = news === null ? before.job.responses : [...before.job.responses, last];
   const command = printed(
     turn,
-    { ...before, job: { ...before.job, heard, isListening: false } },
+    { ...before, job: { ...before.job, responses: heard, isListening: false } },
     one.done.said,
   );
   for (const [name, text] of one.done.written)

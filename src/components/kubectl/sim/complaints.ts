@@ -3,7 +3,7 @@ import type { Complaint, Heard } from '../types';
 
 /** What kubectl prints of errors (kubectl pkg/cmd/util/helpers.go, checkErr and StandardErrorMessage). */
 
-export type Fault = Omit<Complaint, 'errand'>;
+export type Fault = Omit<Complaint, 'task'>;
 
 /** kubectl's own words, without `error: ` before them. */
 export function ownWords(text: string): Fault {

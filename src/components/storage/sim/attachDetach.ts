@@ -246,12 +246,13 @@ function conclude(work: Work, node: string, deed: Deed, error: string): void {
     job.note(`${deed}ed`, { volume: name, node });
   } else {
     const { failed } = placeOf(work, node);
-    const wait = failed?.deed === deed ? Math.min(failed.wait * 2, BACKOFF.most) : BACKOFF.first;
+    const wait =
+      failed?.operation === deed ? Math.min(failed.wait * 2, BACKOFF.most) : BACKOFF.first;
     mark(work, node, {
       is: 'uncertain',
       doing: null,
       until: job.now + wait,
-      failed: { deed, wait },
+      failed: { operation: deed, wait },
     });
     job.queue(job.key, wait);
   }
@@ -282,7 +283,7 @@ function mayBegin(work: Work, node: string, deed: Deed): boolean {
   const { job, volume, nodes } = work;
   const place = placeOf(work, node);
   if ((isShared(volume) ? [place] : [...nodes.values()]).some(({ doing }) => doing)) return false;
-  if (place.failed?.deed !== deed || job.now >= place.until) return true;
+  if (place.failed?.operation !== deed || job.now >= place.until) return true;
   job.queue(job.key, place.until - job.now);
   return false;
 }

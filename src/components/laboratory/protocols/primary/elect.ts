@@ -103,7 +103,7 @@ export function wait(node: PrimaryNode, at: Micros): Reaction<PrimaryNode> {
   const patience = patienceOf(node);
   const body: NodeTimer = { type: 'ELECTION' };
   return [
-    { ...node, heardAt: at, draws: node.draws + 1, patience },
+    { ...node, heardAt: at, draws: node.draws + 1, electionTimeout: patience },
     [timer('election', patience, body)],
   ];
 }
@@ -116,7 +116,7 @@ type Vote = Extract<NodeMessage, { type: 'Vote' }>;
  * The timer runs from the last sign of the primary that was there when it was set.
  */
 export function electionDue(node: PrimaryNode, at: Micros): Reaction<PrimaryNode> {
-  const left = node.heardAt + node.patience - at;
+  const left = node.heardAt + node.electionTimeout - at;
   const body: NodeTimer = { type: 'ELECTION' };
   if (left > 0) return [node, [timer('election', left, body)]];
   const [candidate, effects] = turned(node, 'ELECTION_DUE');

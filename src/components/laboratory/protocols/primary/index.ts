@@ -21,7 +21,7 @@ const process: NodeProcess<PrimaryState> = {
   // The patience of a secondary is over now.
   fire: (state, { at }, { event }) =>
     state.what === 'node' && event === 'ELECTION_DUE' && isPatient(state)
-      ? electionDue({ ...state, heardAt: at - state.patience }, at)
+      ? electionDue({ ...state, heardAt: at - state.electionTimeout }, at)
       : [state, []],
 };
 
@@ -77,7 +77,7 @@ function isPatient({ spec, role }: PrimaryNode): boolean {
 }
 
 function nodeActor(node: PrimaryNode, isRunning: boolean): InnerChart {
-  const { role, term, votedFor, primary, log, durable, commit, heardAt, patience } = node;
+  const { role, term, votedFor, primary, log, durable, commit, heardAt, electionTimeout } = node;
   return actor({
     machine: roleChart.machine,
     value: isRunning ? role : null,
@@ -93,7 +93,7 @@ function nodeActor(node: PrimaryNode, isRunning: boolean): InnerChart {
       { name: 'votes', value: node.votes.join(', ') || null },
       { name: 'waiting', value: node.waiting.length },
       { name: 'heardAt', value: heardAt, unit: 'time' },
-      { name: 'patience', value: patience, unit: 'duration' },
+      { name: 'patience', value: electionTimeout, unit: 'duration' },
     ],
     hand: isPatient(node) ? { ELECTION_DUE: 'fire' } : {},
   });
@@ -146,7 +146,7 @@ function found(setup: Setup): Living<PrimaryState> {
     verified: 0,
     heardAt: 0,
     draws: 0,
-    patience: 0,
+    electionTimeout: 0,
     dry: false,
     votes: [],
     progress: {},

@@ -80,7 +80,7 @@ export interface PrimaryNode {
   readonly heardAt: Micros;
   /** Draws of election delays so far. */
   readonly draws: number;
-  readonly patience: Micros;
+  readonly electionTimeout: Micros;
   /** As a candidate: whether it only asks what would be, and who has said yes. */
   readonly dry: boolean;
   readonly votes: readonly string[];

@@ -1,0 +1,96 @@
+import type { ClusterWorld } from '../components/contract';
+import { canonicalJson } from '../kernel/json';
+import { lineHasher } from '../kernel/sha256';
+import { RENAMED_STATE_FIELDS } from '../link/aliases';
+import { nextTask } from './nextTask';
+
+/** Verifies links whose `h=` is eight bare hex digits: a hash of the world's state, field names included. */
+
+/**
+ * Whether the state can still be written as those links hashed it. A renamed field needs only an entry in
+ * `RENAMED_STATE_FIELDS`. Set this to false when the state changes in a way that the table cannot undo, such as a new
+ * field: such links are then checked by their way, event count and time (see `checkProof`).
+ */
+export const CAN_REPRODUCE_STATE_HASH: boolean = true;
+
+export function isStateFingerprint(fingerprint: string): boolean {
+  return /^[0-9a-f]{8}$/.test(fingerprint);
+}
+
+/** Returns the first eight hex digits of SHA-256 over the world's canonical JSON, with the original field names. */
+export async function computeStateFingerprint(world: ClusterWorld): Promise<string> {
+  const hasher = lineHasher('');
+  let slices = 0;
+  for (const slice of sliceCanonicalJson(restoreFieldNames(world))) {
+    // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
+    if (slices > 0) await nextTask();
+    slices += 1;
+    hasher.add(slice);
+  }
+  return hasher.digest().slice(0, 8);
+}
+
+type Names = Readonly<Record<string, string>>;
+
+function restoreFieldNames(world: object): object {
+  let restored: unknown = world;
+  for (const { path, names } of RENAMED_STATE_FIELDS) restored = renameAt(restored, path, names);
+  return restored as object;
+}
+
+/** Returns a copy of `value` in which only the objects at `path` have their fields renamed. */
+function renameAt(value: unknown, path: readonly string[], names: Names): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if ('toJSON' in value && typeof value.toJSON === 'function')
+    return renameAt(value.toJSON(), path, names);
+  const [pattern, ...rest] = path;
+  if (Array.isArray(value))
+    return pattern === '*' ? value.map((item) => renameAt(item, rest, names)) : value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => {
+      if (pattern === undefined) return [Object.hasOwn(names, key) ? names[key] : key, field];
+      const isMatch = pattern.endsWith('*')
+        ? key.startsWith(pattern.slice(0, -1))
+        : key === pattern;
+      return [key, isMatch ? renameAt(field, rest, names) : field];
+    }),
+  );
+}
+
+/** A slice of this size is written and hashed in a few milliseconds. */
+const SLICE_CHARS = 200_000;
+
+/** Yields the text of `canonicalJson` a slice at a time. */
+function* sliceCanonicalJson(root: object): Generator<string> {
+  /** Finished text, and objects that have to be opened; the next one last. */
+  const left: (string | object)[] = [root];
+  let slice = '';
+  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+    if (typeof next === 'string') slice += next;
+    else for (const piece of splitIntoPieces(next).reverse()) left.push(piece);
+    if (slice.length < SLICE_CHARS) continue;
+    yield slice;
+    slice = '';
+  }
+  yield slice;
+}
+
+function splitIntoPieces(value: object): (string | object)[] {
+  const piece = (field: unknown) =>
+    typeof field === 'object' && field !== null ? field : (canonicalJson(field) ?? '');
+  if ('toJSON' in value && typeof value.toJSON === 'function') return [piece(value.toJSON())];
+  const isList = Array.isArray(value);
+  const fields = isList
+    ? value.entries()
+    : Object.entries(value)
+        .filter(([, field]) => field !== undefined && typeof field !== 'function')
+        .sort(([a], [b]) => (a < b ? -1 : 1));
+  const pieces: (string | object)[] = [isList ? '[' : '{'];
+  for (const [key, field] of fields)
+    pieces.push(
+      (pieces.length > 1 ? ',' : '') + (isList ? '' : `${JSON.stringify(key)}:`),
+      piece(field),
+    );
+  pieces.push(isList ? ']' : '}');
+  return pieces;
+}

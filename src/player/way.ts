@@ -1,0 +1,66 @@
+import type { History } from './history';
+
+/**
+ * A link's way (`w=`) lets a replay find where it first differs from the linked run. After each 24th of the events, the
+ * way holds twelve bits of a rolling hash over their times, kinds, senders, receivers and types. A wrong replay is caught
+ * at the right 24th with a probability of 4095 in 4096.
+ */
+
+const SAMPLES = 24;
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+
+/** Returns the number of events in base 36, `~`, and 48 characters of samples. */
+export function encodeWay(history: History, step: number): string {
+  return `${step.toString(36)}~${computeSamples(history, step).join('')}`;
+}
+
+/** Returns the virtual times between which the run leaves the way, or null if it follows the whole way. */
+export function findDeparture(
+  history: History,
+  way: string,
+): { readonly from: number; readonly to: number } | null {
+  const match = /^([0-9a-z]{1,6})~([\w-]{48})$/.exec(way);
+  if (match === null) return null;
+  const step = Number.parseInt(match[1] ?? '0', 36);
+  const samples = match[2] ?? '';
+  const own = computeSamples(history, step);
+  for (let i = 0; i < SAMPLES; i += 1) {
+    const isSame = own[i] === samples.slice(2 * i, 2 * i + 2);
+    if (isSame && getSampleStep(step, i) <= history.length) continue;
+    return {
+      from: history.timeOf(Math.min(getSampleStep(step, i - 1), history.length)),
+      to: history.timeOf(Math.min(getSampleStep(step, i), history.length)),
+    };
+  }
+  return null;
+}
+
+/** Number of events before sample `i`. */
+function getSampleStep(step: number, i: number): number {
+  return Math.round((step * (i + 1)) / SAMPLES);
+}
+
+function computeSamples(history: History, step: number): string[] {
+  const samples: string[] = [];
+  let hash = 0x811c9dc5;
+  let next = 0;
+  for (let i = 0; i < SAMPLES; i += 1) {
+    for (; next < getSampleStep(step, i); next += 1) {
+      const event = history.event(next);
+      if (event === undefined) break;
+      hash = mix(hash, `${event.at} ${event.kind} ${event.from} ${event.to} ${event.body.type}`);
+    }
+    const bits = (hash ^ (hash >>> 12) ^ (hash >>> 24)) & 0xfff;
+    samples.push(`${ALPHABET[bits >>> 6]}${ALPHABET[bits & 63]}`);
+  }
+  return samples;
+}
+
+/** FNV-1a, 32 bits: short, and the same everywhere. */
+function mix(start: number, text: string): number {
+  let hash = start;
+  for (let i = 0; i < text.length; i += 1) {
+    hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  }
+  return hash >>> 0;
+}
