@@ -1,0 +1,106 @@
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { type Page, test as plainTest } from '@playwright/test';
+import { readRecorded } from '../compat/recorded';
+import { expect, open, test } from './support/test';
+
+/** The recordings of tests/compat that need a browser; see its README. */
+
+type Fields = Record<string, unknown>;
+
+interface RecordedPages {
+  readonly hooks: readonly string[];
+  readonly snapshotKeys: readonly string[];
+  readonly links: readonly {
+    readonly name: string;
+    readonly link: string;
+    /** A part of `window.orrery.snapshot()`. */
+    readonly snapshot: Fields;
+    readonly sentence?: string;
+  }[];
+  readonly draft: { readonly link: string; readonly contains: string };
+}
+
+const pages = readRecorded<RecordedPages>('pages.json');
+const readSnapshot = (page: Page) => page.evaluate(() => window.orrery?.snapshot() as Fields);
+
+for (const { name, link, snapshot, sentence } of pages.links)
+  test(`a recorded link shows the same: ${name}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, link);
+    await expect.poll(() => readSnapshot(page)).toMatchObject(snapshot);
+    if (sentence !== undefined) await expect(page.locator('body')).toContainText(sentence);
+    await expect(page.locator('[data-notice]')).toHaveCount(0);
+  });
+
+test('a recorded link opens its draft in the builder', async ({ page }) => {
+  await open(page, pages.draft.link);
+  await expect(page.locator('.cm-content')).toContainText(pages.draft.contains);
+});
+
+test('window.orrery keeps its keys', async ({ page }) => {
+  await open(page, '#/s/first-election?t=2s');
+  const hooks = await page.evaluate(() => Object.keys(window.orrery ?? {}));
+  expect(hooks).toEqual(expect.arrayContaining([...pages.hooks]));
+  const snapshotKeys = Object.keys(await readSnapshot(page));
+  expect(snapshotKeys).toEqual(expect.arrayContaining([...pages.snapshotKeys]));
+});
+
+test('recorded browser data is still used', async ({ cold: page }) => {
+  const stored =
+    readRecorded<Record<'localStorage' | 'sessionStorage', Record<string, string>>>('storage.json');
+  await page.addInitScript((areas) => {
+    if (localStorage.length > 0) return;
+    for (const area of ['localStorage', 'sessionStorage'] as const)
+      for (const [key, value] of Object.entries(areas[area])) window[area].setItem(key, value);
+  }, stored);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await expect(page.locator('li[data-scenario="first-election"]')).toHaveClass(/done/);
+  await expect(page.locator('li[data-scenario="minority-leader"]')).toHaveClass(/next/);
+  await open(page, '#/s/first-election?n=2a');
+  await expect(page.locator('[data-option="1"]')).toHaveAttribute('aria-pressed', 'true');
+  await open(page, '#/build');
+  await expect(page.locator('.cm-content')).toContainText('node-d');
+  await page.goto('/?mode=speaker&room=0123456789abcdef0123#/s/minority-leader?n=2');
+  await expect(page.locator('textarea')).toHaveValue(
+    stored.localStorage['orrery.notes.minority-leader.2'] ?? '',
+  );
+});
+
+// The shared fixtures forbid requests to another origin, and the host page has one.
+plainTest('a frame answers its host as recorded', async ({ page, baseURL }) => {
+  const { frame, conversation } = readRecorded<{
+    frame: string;
+    conversation: { send: Fields | string | null; received: Fields[] }[];
+  }>('embed.json');
+  const server = createServer((request, response) => {
+    const source = `${baseURL}/${frame.replace('HOST', `http://${request.headers.host}`)}`;
+    response.setHeader('Content-Type', 'text/html');
+    response.end(`<script>received = []; onmessage = ({ data }) => received.push(data);</script>
+      <iframe src="${source.replaceAll('&', '&amp;')}" width="960" height="640"></iframe>`);
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  try {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+    for (const { send, received } of conversation) {
+      if (typeof send === 'string')
+        await page.frameLocator('iframe').locator('.option').first().click();
+      else if (send !== null)
+        await page.evaluate((data) => window[0]?.postMessage(data, '*'), send);
+      for (const message of received) {
+        const expected = JSON.parse(JSON.stringify(message).replace('SITE', baseURL ?? ''));
+        // The height follows the layout, which is not a format.
+        if (expected.type === 'height') expected.height = expect.any(Number);
+        await expect
+          .poll(() => page.evaluate('received'))
+          .toContainEqual(expect.objectContaining(expected));
+      }
+    }
+  } finally {
+    server.closeAllConnections();
+    server.close();
+  }
+});

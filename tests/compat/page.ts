@@ -1,0 +1,33 @@
+import { createSession } from '../../src/app/playback/session';
+import { createAddress } from '../../src/app/sharing/address';
+import { InProcessPlayer } from '../../src/player/inProcess';
+import { createOrreryStore } from '../../src/store/store';
+import { libraryOf } from '../app/support/stage';
+
+const library = libraryOf('minority-leader', 'first-election', 'split-vote');
+
+/** Follows a link as the page does, without a browser. Returns the link that Share then gives, and the notice on the page. */
+export async function followLink(hash: string): Promise<readonly [string, string]> {
+  const store = createOrreryStore({});
+  const ignore = () => undefined;
+  const session = createSession({
+    store,
+    createPlayer: () => new InProcessPlayer(),
+    clock: { request: () => 0, cancel: ignore },
+    onLessonStop: ignore,
+  });
+  const bar = {
+    location: { href: hash, hash },
+    history: { pushState: ignore, replaceState: ignore },
+    addEventListener: ignore,
+    removeEventListener: ignore,
+  };
+  const address = createAddress({ bar, store, session, library });
+  await address.followAgain();
+  const shared = await address.urlOf(await address.linkOfMoment());
+  const { place } = store.getState();
+  const notice = place.page === 'opening' ? null : place.notice;
+  session.close();
+  if (notice?.kind !== 'mismatch') return [shared, notice?.kind ?? ''];
+  return [shared, `mismatch: engine ${notice.engine}, differs after ${notice.departs?.from}`];
+}

@@ -1,0 +1,46 @@
+import { inflateRawSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { followLink } from './page';
+import { readRecorded } from './recorded';
+
+interface RecordedLink {
+  /** The parameters whose effect this link shows. */
+  readonly parameters: readonly string[];
+  readonly link: string;
+  readonly shared: string;
+  readonly notice: string;
+}
+
+const links = readRecorded<RecordedLink[]>('parameters.json');
+
+/** Hides the fingerprint, which is of another kind in a new link, and unpacks `a`, whose bytes depend on zlib. */
+function normalize(link: string): string {
+  return link
+    .replace(/&h=\w+/, '&h=HASH')
+    .replace(/(?<=&a=1\.)[\w-]+/, (payload) =>
+      inflateRawSync(Buffer.from(payload, 'base64url')).toString(),
+    );
+}
+
+test.each(links)(
+  'the page opens $link and shares it as before',
+  async ({ link, shared, notice }) => {
+    const [actualShared, actualNotice] = await followLink(link);
+    expect([normalize(actualShared), actualNotice]).toEqual([normalize(shared), notice]);
+  },
+);
+
+test.each(
+  links.flatMap(({ parameters, ...rest }) => parameters.map((name) => ({ name, ...rest }))),
+)('the parameter $name has an effect', async ({ name, link, shared, notice }) => {
+  const without = link.replace(new RegExp(`(?<=[?&])${name}=[^&]*&?`), '').replace(/[?&]$/, '');
+  const [actualShared, actualNotice] = await followLink(without);
+  expect([normalize(actualShared), actualNotice]).not.toEqual([normalize(shared), notice]);
+});
+
+test('a new link carries a trace fingerprint, which verifies', async () => {
+  const [shared] = await followLink('#/s/first-election?t=2s');
+  expect(shared).toMatch(/&h=t[0-9a-f]{8}&/);
+  expect(await followLink(shared)).toEqual([shared, '']);
+  expect((await followLink(`${shared}&seed=8`))[1]).toMatch(/^mismatch/);
+});

@@ -1,0 +1,38 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readDone, writeDone } from '../../src/store/done';
+import { readPreferences, writePreferences } from '../../src/store/preferences';
+import { readRecorded } from './recorded';
+
+const recorded = readRecorded<{ localStorage: Record<string, string>; keys: string[] }>(
+  'storage.json',
+);
+
+function createStorage(values: Record<string, string>) {
+  return () => ({
+    getItem: (key: string) => values[key] ?? null,
+    setItem: (key: string, value: string) => {
+      values[key] = value;
+    },
+  });
+}
+
+test('preferences and progress are read, and written back in the same form', () => {
+  const written: Record<string, string> = {};
+  const [source, target] = [createStorage(recorded.localStorage), createStorage(written)];
+  writePreferences(target, readPreferences(source));
+  writeDone(target, readDone(source));
+  for (const key of ['orrery.preferences', 'orrery.lessons'])
+    expect(JSON.parse(written[key] ?? 'null')).toMatchObject(
+      JSON.parse(recorded.localStorage[key] ?? ''),
+    );
+});
+
+test('the source still has every storage key and key prefix', () => {
+  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.tsx?$/.test(file))
+    .map((file) => readFileSync(`src/${file}`, 'utf8'));
+  expect(recorded.keys.filter((key) => !sources.some((text) => text.includes(`'${key}'`)))).toEqual(
+    [],
+  );
+});
