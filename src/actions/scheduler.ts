@@ -1,12 +1,6 @@
 import * as v from 'valibot';
-import {
-  extending,
-  faultsOfProfile,
-  STRATEGIES,
-  schedulerNameOf,
-  type Tuning,
-  tuned,
-} from '../components/scheduler/schedulerConfig';
+import { extending, faultsOfProfile, tuned } from '../components/scheduler/profileConfig';
+import { STRATEGIES, schedulerNameOf, type Tuning } from '../components/scheduler/schedulerConfig';
 import { expression, HEAVIEST } from '../components/scheduler/scoringLimits';
 import { suggestion } from '../components/suggest';
 import { integer, name } from '../components/values';

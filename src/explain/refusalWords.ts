@@ -1,5 +1,5 @@
 import type { FilterRefusal, Values } from '../components/explanation';
-import type { ByPlugin } from '../components/scheduler/schedulerConfig';
+import type { ByPlugin } from '../components/scheduler/sim/plugins';
 import type { Lang } from '../i18n/text';
 
 /** What a filter has compared, in a few plain words: board, figures, cards and the command line say the same. */
@@ -7,7 +7,9 @@ import type { Lang } from '../i18n/text';
 /** `cpu: wants 1500m, 800m free`. Where there are no words for its operands, the plugin's own reasons. */
 export function sayRefusal({ plugin, reasons, operands }: FilterRefusal, lang: Lang): string {
   if (plugin === 'NodeUnschedulable') return refusalTexts[lang].cordoned;
-  const said = operands.flatMap((one) => OPERANDS[plugin]?.(one, lang) ?? []);
+  const said = operands.flatMap(
+    (one) => OPERANDS[plugin as keyof typeof OPERANDS]?.(one, lang) ?? [],
+  );
   return (said.length === 0 ? reasons : said).join('; ');
 }
 

@@ -15,8 +15,8 @@ import { Matrix, sayCell } from '../../src/components/scheduler/page/board/Matri
 import { Packing } from '../../src/components/scheduler/page/board/Packing';
 import { marksOf, planOf } from '../../src/components/scheduler/page/board/packingMarks';
 import { QueueStrip } from '../../src/components/scheduler/page/board/QueueStrip';
+import { tuned } from '../../src/components/scheduler/profileConfig';
 import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
-import { tuned } from '../../src/components/scheduler/schedulerConfig';
 import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
 import { profileOf } from '../../src/components/scheduler/sim/profile';
 import type { Review } from '../../src/components/scheduler/types';

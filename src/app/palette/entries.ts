@@ -1,7 +1,8 @@
 import { FLAG_NAMES } from '../../components/apiserver/commandLine';
 import { WORKLOAD } from '../../components/apiserver/names';
 import { MANAGER_FLAGS } from '../../components/controllers/flagNames';
-import { extending, STRATEGIES } from '../../components/scheduler/schedulerConfig';
+import { extending } from '../../components/scheduler/profileConfig';
+import { STRATEGIES } from '../../components/scheduler/schedulerConfig';
 import type { Lang } from '../../i18n/text';
 import { RATES } from '../../player/pace';
 import type { Panel } from '../../scenario/panel';

@@ -1,156 +1,48 @@
 import * as v from 'valibot';
 import { copiesOf } from '../spec';
 import { integer, name } from '../values';
+import { extending, faultsOfProfile } from './profileConfig';
 import {
   DEFAULT_CONFIGURATION,
   DEFAULT_SCHEDULER,
   EXPRESSION,
-  extending,
   type Fault,
-  faultsOfProfile,
-  type PluginName,
   POINTS,
   repeated,
-  STRATEGIES,
   schedulerNameOf,
   under,
 } from './schedulerConfig';
-import { expression, HEAVIEST } from './scoringLimits';
+import { HEAVIEST } from './scoringLimits';
+import { API_VERSION, percentage, word } from './sim/pluginArgs';
+import { type PluginName, REGISTERED } from './sim/plugins';
 import type { SchedulerSpec } from './types';
 
 /** The fields of KubeSchedulerConfiguration v1, within the bounds of apis/config/validation. */
 
-const word = v.pipe(v.string(), v.nonEmpty('write a name'));
-const words = v.optional(v.array(word));
-const percentage = integer(0, 100);
-const API_VERSION = v.optional(v.literal('kubescheduler.config.k8s.io/v1'));
+/** Keeps the order of the published JSON Schema and of error messages stable. Plugins that are not listed follow in registry order. */
+const PUBLISHED_ARGS_ORDER: readonly PluginName[] = [
+  'NodeResourcesFit',
+  'NodeResourcesBalancedAllocation',
+  'NodeAffinity',
+  'InterPodAffinity',
+  'PodTopologySpread',
+  'DefaultPreemption',
+  'VolumeBinding',
+  'DynamicResources',
+  EXPRESSION,
+];
 
-function isDistinct(values: readonly string[]): boolean {
-  return new Set(values).size === values.length;
-}
-
-function resources(heaviest: number) {
-  return v.array(v.strictObject({ name: word, weight: v.optional(integer(0, heaviest)) }));
-}
-
-const shape = v.pipe(
-  v.array(v.strictObject({ utilization: percentage, score: integer(0, 10) })),
-  v.minLength(1, 'at least one point must be specified'),
-  v.check(
-    (points) => points.every((one, i) => one.utilization > (points[i - 1]?.utilization ?? -1)),
-    'values must be sorted in increasing order',
-  ),
-);
-
-const requirement = v.pipe(
-  v.strictObject({
-    key: word,
-    operator: v.picklist(['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']),
-    values: v.optional(v.array(v.string())),
-  }),
-  v.check(({ operator, values = [] }) => {
-    if (operator === 'Gt' || operator === 'Lt') return /^-?\d+$/.test(values.join());
-    return operator.endsWith('In') === values.length > 0;
-  }, 'write values for In and NotIn, one whole number for Gt and Lt, none for the others'),
-);
-const term = v.strictObject({
-  matchExpressions: v.optional(v.array(requirement)),
-  matchFields: v.optional(v.array(requirement)),
-});
-
-const policy = v.optional(v.picklist(['Honor', 'Ignore']));
-/** Without a selector: that is deduced for each pod. */
-const constraints = v.pipe(
-  v.array(
-    v.strictObject({
-      maxSkew: integer(1, 2 ** 31 - 1),
-      topologyKey: word,
-      whenUnsatisfiable: v.picklist(['DoNotSchedule', 'ScheduleAnyway']),
-      minDomains: v.optional(integer(1, 2 ** 31 - 1)),
-      nodeAffinityPolicy: policy,
-      nodeTaintsPolicy: policy,
-    }),
-  ),
-  v.check(
-    (all) => isDistinct(all.map((one) => `${one.topologyKey} ${one.whenUnsatisfiable}`)),
-    'write each pair of topologyKey and whenUnsatisfiable once',
-  ),
-);
-
-function argsFor<const N extends PluginName, F extends v.ObjectEntries>(plugin: N, fields: F) {
-  const kind = v.optional(v.literal(`${plugin}Args`));
-  return v.strictObject({
-    name: v.literal(plugin),
-    args: v.strictObject({ ...fields, apiVersion: API_VERSION, kind }),
-  });
-}
-
-const pluginConfig = v.variant('name', [
-  argsFor('NodeResourcesFit', {
-    ignoredResources: words,
-    ignoredResourceGroups: v.optional(
-      v.array(v.pipe(word, v.regex(/^[^/]*$/, "resource group name can't contain '/'"))),
-    ),
-    scoringStrategy: v.optional(
-      v.strictObject({
-        type: v.picklist(STRATEGIES),
-        resources: v.optional(resources(100)),
-        requestedToCapacityRatio: v.optional(v.strictObject({ shape })),
-      }),
-    ),
-  }),
-  argsFor('NodeResourcesBalancedAllocation', {
-    resources: v.optional(
-      v.pipe(
-        resources(1),
-        v.check((all) => isDistinct(all.map((one) => one.name)), 'name each resource once'),
+const pluginConfig = v.variant(
+  'name',
+  [
+    ...new Set([
+      ...PUBLISHED_ARGS_ORDER.flatMap((plugin) =>
+        REGISTERED.filter((definition) => definition.name === plugin),
       ),
-    ),
-  }),
-  argsFor('NodeAffinity', {
-    addedAffinity: v.optional(
-      v.strictObject({
-        requiredDuringSchedulingIgnoredDuringExecution: v.optional(
-          v.strictObject({ nodeSelectorTerms: v.array(term) }),
-        ),
-        preferredDuringSchedulingIgnoredDuringExecution: v.optional(
-          v.array(v.strictObject({ weight: percentage, preference: term })),
-        ),
-      }),
-    ),
-  }),
-  argsFor('InterPodAffinity', {
-    hardPodAffinityWeight: v.optional(percentage),
-    ignorePreferredTermsOfExistingPods: v.optional(v.boolean()),
-  }),
-  v.pipe(
-    argsFor('PodTopologySpread', {
-      defaultingType: v.optional(v.picklist(['System', 'List'])),
-      defaultConstraints: v.optional(constraints),
-    }),
-    v.check(
-      ({ args }) => args.defaultingType === 'List' || (args.defaultConstraints ?? []).length === 0,
-      'write defaultingType: List beside defaultConstraints',
-    ),
-  ),
-  v.pipe(
-    argsFor('DefaultPreemption', {
-      minCandidateNodesPercentage: v.optional(percentage),
-      minCandidateNodesAbsolute: v.optional(integer(0, 2 ** 31 - 1)),
-    }),
-    v.check(
-      ({ args }) => args.minCandidateNodesPercentage !== 0 || args.minCandidateNodesAbsolute !== 0,
-      'minCandidateNodesPercentage cannot be zero at the same time as minCandidateNodesAbsolute',
-    ),
-  ),
-  argsFor('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
-  // Without claims of devices its filter takes no time; kube-scheduler writes this into every configuration.
-  argsFor('DynamicResources', { filterTimeout: v.optional(v.string()) }),
-  argsFor(EXPRESSION, { expression }),
-]);
-
-/** Plugins that a document can give `args`. */
-export type Configurable = v.InferOutput<typeof pluginConfig>['name'];
+      ...REGISTERED,
+    ]),
+  ].flatMap((definition) => ('args' in definition ? [definition.args] : [])),
+);
 
 function pluginList(names: readonly string[]) {
   const weight = v.optional(integer(0, HEAVIEST));

@@ -1,4 +1,5 @@
-import { type ByPlugin, extending } from '../../components/scheduler/schedulerConfig';
+import { extending } from '../../components/scheduler/profileConfig';
+import type { ByPlugin } from '../../components/scheduler/sim/plugins';
 
 /**
  * Every reason that kube-scheduler has given since 1.18, and what it means (the ErrReason constants of
@@ -23,11 +24,16 @@ const HURDLE_OF = {
 export type Hurdle = 'pod' | 'named' | (typeof HURDLE_OF)[keyof typeof HURDLE_OF] | 'other';
 const hurdles: ByPlugin<'filter', Hurdle> = HURDLE_OF;
 
+/** Whether this file has texts for the reasons of a filter plugin. */
+export function isKnownFilter(plugin: string): boolean {
+  return Object.hasOwn(HURDLE_OF, plugin);
+}
+
 /** The filters, in the order in which a node meets them; `pod` and `named` come before any node is asked. */
 export const HURDLES: readonly Hurdle[] = [
   'pod',
   'named',
-  ...extending('filter').flatMap((name) => hurdles[name] ?? []),
+  ...extending('filter').flatMap((name) => hurdles[name as keyof typeof hurdles] ?? []),
   'other',
 ];
 /** Up to 1.19 room was asked for early and taints late (scheduler algorithmprovider/registry.go). */

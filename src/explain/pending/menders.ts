@@ -1,6 +1,6 @@
 import type { Values } from '../../components/explanation';
-import type { ByPlugin } from '../../components/scheduler/schedulerConfig';
 import { priorityOf, withoutPod } from '../../components/scheduler/sim/nodeCache';
+import type { ByPlugin } from '../../components/scheduler/sim/plugins';
 import { UNSCHEDULABLE } from '../../components/scheduler/sim/plugins/nodeUnschedulable';
 import { untolerated } from '../../components/scheduler/sim/plugins/taintToleration';
 import { isScalar, requestsOf } from '../../components/scheduler/sim/podRequests';

@@ -1,11 +1,11 @@
-import type { Values } from '../../components/explanation';
+import type { FilterRefusal, Values } from '../../components/explanation';
 import { keyOf } from '../../kube/api';
 import { printAmount } from '../refusalWords';
 import type { Cause } from './commonCause';
 import type { Diagnosis, Gap } from './diagnosis';
 import { type Between, type FailedLine, type LineFragment, recognise } from './failedLine';
 import { decidingInit } from './initRequests';
-import { type Hurdle, meaningOf, REASONS } from './knownReasons';
+import { type Hurdle, isKnownFilter, meaningOf, REASONS } from './knownReasons';
 import type { Change } from './menders';
 import type { Remedy, Replicas } from './remedies';
 
@@ -60,10 +60,17 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
   if (found.cause) return [none, words.causes[found.cause.type](found.cause.values)[0]];
   const best = found.remedies[0]?.[0];
   if (review.refused !== null)
-    return [none, `${meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`];
+    return [
+      none,
+      `${formatUnknownRefusal(review.refused) ?? meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`,
+    ];
   if (best === undefined) return [none, found.isWithheld ? words.unchecked : ''];
   const titleOf = (reason = '') => meaningOf(recognise(reason), lang).title;
-  if (best.stuck !== null) return [none, `${titleOf(best.stuck.reasons[0])}. ${words.hopeless}`];
+  if (best.stuck !== null)
+    return [
+      none,
+      `${formatUnknownRefusal(best.stuck) ?? titleOf(best.stuck.reasons[0])}. ${words.hopeless}`,
+    ];
   const [first, second] = best.changes;
   const refusals = review.nodes.find(({ name }) => name === best.node)?.refusals ?? [];
   // To run without its data is never the headline.
@@ -81,6 +88,14 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
   const change = words.one(best.node, sayRemedy(best, lang));
   const namesCause = first && ['uncordon', 'tolerate', 'recover', 'label'].includes(first.type);
   return [none, namesCause ? change : `${titleOf(refusals[0]?.reasons[0])}. ${change}`];
+}
+
+/** The plugin's name and its own message, for a filter that has no texts in `knownReasons.ts`; otherwise null. */
+function formatUnknownRefusal({
+  plugin,
+  reasons,
+}: Pick<FilterRefusal, 'plugin' | 'reasons'>): string | null {
+  return isKnownFilter(plugin) ? null : `${plugin}: ${reasons.join(', ')}`;
 }
 
 /** What to do before any change for a single node; null = those changes say it all. */

@@ -130,7 +130,7 @@ function remedyOn(root: Trial, name: string, prefersLabel: boolean): Remedy {
     const refusal = filter && now.ask(filter, info);
     if (!filter || !refusal || info.node === null)
       return { node: name, changes, instead: [], stuck: null };
-    const change = MENDERS[refusal.plugin]?.({
+    const change = MENDERS[refusal.plugin as keyof typeof MENDERS]?.({
       ...now.search,
       release,
       node: info.node,

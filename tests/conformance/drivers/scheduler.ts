@@ -14,7 +14,7 @@ import {
   putNode,
   snapshotOf,
 } from '../../../src/components/scheduler/sim/nodeCache';
-import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
+import { REGISTRY } from '../../../src/components/scheduler/sim/plugins';
 import {
   defaultPreemption,
   findCandidates,
@@ -95,7 +95,9 @@ export const schedulerDriver: Driver = Object.assign(
 );
 
 const factories = new Map(
-  Object.entries(PLUGINS).map(([name, create]) => [name, create as PluginFactory]),
+  REGISTRY.flatMap(({ name, create }) =>
+    create ? [[name, create as PluginFactory] as const] : [],
+  ),
 );
 
 /** Plugins that do not exist yet and would have something to say; none of the others changes what these decide. */

@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest';
+import { extending, faultsOfProfile } from '../../../src/components/scheduler/profileConfig';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
-import {
-  extending,
-  faultsOfProfile,
-  POINTS,
-  type Point,
-} from '../../../src/components/scheduler/schedulerConfig';
+import { POINTS, type Point } from '../../../src/components/scheduler/schedulerConfig';
 import { nodeEvents } from '../../../src/components/scheduler/sim/clusterEvents';
-import { PLUGINS } from '../../../src/components/scheduler/sim/plugins';
+import { REGISTRY } from '../../../src/components/scheduler/sim/plugins';
+import { nodeName } from '../../../src/components/scheduler/sim/plugins/nodeName';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import { HURDLES, REASONS } from '../../../src/explain/pending/knownReasons';
 import type { Node, Pod } from '../../../src/kube/types';
@@ -21,7 +18,9 @@ const IDLE: Readonly<Record<string, readonly Point[]>> = {
   DefaultPreemption: ['preEnqueue'],
 };
 
-it.each(Object.entries(PLUGINS))('%s has the hooks that the registry says', (name, create) => {
+const FACTORIES = REGISTRY.flatMap(({ name, create }) => (create ? [[name, create] as const] : []));
+
+it.each(FACTORIES)('%s has the hooks that the registry says', (name, create) => {
   const plugin = create(RELEASE);
   expect(plugin.name).toBe(name);
   const registered = POINTS.filter((point) => extending(point).includes(name));
@@ -77,7 +76,7 @@ it("a node's annotations and conditions are events, its heartbeat is none", () =
 });
 
 it('a score that is no number is the fault of its plugin', () => {
-  const plugin = { ...PLUGINS.NodeName(RELEASE), score: () => Number.NaN };
+  const plugin = { ...nodeName(RELEASE), score: () => Number.NaN };
   const pod = { metadata: { name: 'p' }, spec: { containers: [] } } as unknown as Pod;
   const { error } = reviewOf([{ plugin, weight: 1 }], pod, snapshotFrom([node('a'), node('b')]));
   expect(error).toContain('plugin "NodeName" returns an invalid score NaN');

@@ -1,9 +1,6 @@
 import { expect, it } from 'vitest';
-import {
-  extending,
-  pluginsAt,
-  type WrittenProfile,
-} from '../../../src/components/scheduler/schedulerConfig';
+import { extending, pluginsAt } from '../../../src/components/scheduler/profileConfig';
+import type { WrittenProfile } from '../../../src/components/scheduler/schedulerConfig';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { KubeEvent, Lease, Pod } from '../../../src/kube/types';
 import { pathText, readDocument } from '../../../src/scenario/read';

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { EXAMPLES } from '../../../src/components/scheduler/page/ScoringForm';
+import { tuned } from '../../../src/components/scheduler/profileConfig';
 import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
-import { tuned, type WrittenProfile } from '../../../src/components/scheduler/schedulerConfig';
+import type { WrittenProfile } from '../../../src/components/scheduler/schedulerConfig';
 import { scoreNodes } from '../../../src/components/scheduler/sim/algorithm';
 import { profileOf } from '../../../src/components/scheduler/sim/profile';
 import type { KubeObject, Pod } from '../../../src/kube/types';

@@ -3,14 +3,13 @@ import { obstacleToActing } from '../../../store/acting';
 import { NotKept, useKeptText } from '../../../ui/keptText';
 import { later } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
+import { pluginsAt, tuned } from '../profileConfig';
 import {
   EXPRESSION,
   expressionOf,
-  pluginsAt,
   STRATEGIES,
   schedulerNameOf,
   strategyOf,
-  tuned,
   type WrittenProfile,
 } from '../schedulerConfig';
 import { HEAVIEST, LONGEST_EXPRESSION } from '../scoringLimits';

@@ -2,7 +2,6 @@ import type { Micros } from '../../../kernel/types';
 import type { Release } from '../../../kube/release';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { Values } from '../../explanation';
-import type { PluginName } from '../schedulerConfig';
 import type {
   ActionType,
   ClusterEvent,
@@ -21,7 +20,7 @@ import type {
  * whoever asks why call the same functions.
  */
 export interface Plugin {
-  readonly name: PluginName;
+  readonly name: string;
   /** What may help a pod that it has refused; anything else leaves the pod where it waits. Absent = `ALL_EVENTS`. */
   readonly wokenBy?: readonly Waking[];
   /** A pod that is refused here is not tried at all. */

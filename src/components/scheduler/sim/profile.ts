@@ -1,19 +1,17 @@
 import type { Release } from '../../../kube/release';
 import { isEnabled } from '../../../kube/release';
 import type { Pod } from '../../../kube/types';
+import { extending, multiPointOf, pluginsAt } from '../profileConfig';
 import {
   argsOf,
   type Configuration,
-  extending,
-  multiPointOf,
   POINTS,
   type Point,
-  pluginsAt,
   schedulerNameOf,
   type WrittenProfile,
 } from '../schedulerConfig';
-import type { Plugin, PluginFactory, PreFiltered } from './framework';
-import { PLUGINS } from './plugins';
+import type { Plugin, PreFiltered } from './framework';
+import { REGISTRY } from './plugins';
 
 /** A plugin of a profile, and how much its scores count. */
 export interface Enabled {
@@ -62,13 +60,13 @@ export function profileFor(scheduler: Configured, pod: Pod): Profile {
 }
 
 function pluginsOf(release: Release, written: WrittenProfile): Enabled[] {
-  const factories: Readonly<Record<string, PluginFactory<never>>> = PLUGINS;
   const at = new Map(POINTS.map((point) => [point, pluginsAt(written, point)]));
   const names = new Set([multiPointOf(written), ...at.values()].flat().map(({ name }) => name));
-  if (!isEnabled(release, 'DynamicResourceAllocation')) names.delete('DynamicResources');
   const all = [...names].flatMap((name) => {
+    const { create, featureGate } = REGISTRY.find((definition) => definition.name === name) ?? {};
+    if (featureGate !== undefined && !isEnabled(release, featureGate)) return [];
     // The schema has seen to it that they are this plugin's.
-    const plugin = factories[name]?.(release, argsOf(written, name) as never);
+    const plugin = create?.(release, argsOf(written, name) as never);
     if (plugin === undefined) return [];
     const entryAt = (point: Point) => at.get(point)?.find((one) => one.name === name);
     const off = POINTS.filter((point) => extending(point).includes(name) && !entryAt(point));

@@ -16,7 +16,8 @@ import {
 import { hearRecorder, recorder } from '../../../kube/client/recorder';
 import { processOf, wake } from '../../../kube/daemon';
 import type { Node, Pod } from '../../../kube/types';
-import { schedulerNameOf, type Tuning, tuned } from '../schedulerConfig';
+import { tuned } from '../profileConfig';
+import { schedulerNameOf, type Tuning } from '../schedulerConfig';
 import type { QueuedPod, SchedulerState } from '../types';
 import { confirmBinding, hearBinding, isAssumed, pollBinding } from './binding';
 import { nodeEvents, podEvents } from './clusterEvents';

@@ -8,7 +8,7 @@ import type {
   PodAffinityTerm,
   Requirement,
 } from '../../../../kube/types';
-import type { ByPlugin } from '../../schedulerConfig';
+import type { ByPlugin } from '../../sim/plugins';
 import { requestsOf } from '../../sim/podRequests';
 import { boardTexts } from './boardTexts';
 
@@ -97,13 +97,6 @@ export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
     }),
     InterPodAffinity: [...ofPods(podAffinity, words.near), ...ofPods(podAntiAffinity, words.apart)],
     DefaultPreemption: [spec.priority ? words.priority(spec.priority) : ''],
-    // What these read has its chip above, or no waiting pod has it.
-    NodeUnschedulable: [],
-    NodeName: [],
-    VolumeRestrictions: [],
-    NodeVolumeLimits: [],
-    VolumeZone: [],
-    DynamicResources: [],
   };
   return new Map(
     Object.entries(byPlugin).flatMap(([plugin, texts]) =>

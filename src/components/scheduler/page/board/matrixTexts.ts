@@ -1,5 +1,3 @@
-import type { Extending, Point } from '../../schedulerConfig';
-
 export const matrixTexts = {
   en: {
     caption: (pod: string) => `What each plugin says of each node for ${pod}`,
@@ -120,14 +118,9 @@ interface PluginWords {
   /** Why it has nothing to check, where there is more to say than that. */
   readonly skips?: Sentence;
 }
-type Needs<P extends Point, K extends keyof PluginWords> = Record<
-  Extending<P>,
-  PluginWords & Required<Pick<PluginWords, K>>
->;
 
-export const PLUGIN_WORDS: Readonly<
-  Record<string, PluginWords> & Needs<'filter', 'passes'> & Needs<'score', 'initial'>
-> = {
+/** Optional labels by plugin name. A plugin without an entry is shown by its name, with generic sentences. */
+export const PLUGIN_WORDS: Readonly<Record<string, PluginWords>> = {
   NodeUnschedulable: {
     passes: { en: 'No cordon keeps the pod away.', ko: '파드를 막는 cordon이 없어요.' },
   },

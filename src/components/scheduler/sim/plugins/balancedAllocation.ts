@@ -1,7 +1,10 @@
+import * as v from 'valibot';
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
 import { usageOf } from '../nodeCache';
+import { argsFor, isDistinct, resources } from '../pluginArgs';
+import { type PluginDefinition, SCORES } from '../pluginDefinition';
 import { isScalar, requestsOf } from '../podRequests';
 
 interface BalancedArgs {
@@ -64,3 +67,19 @@ function deviation(parts: readonly number[]): number {
   const squares = parts.reduce((sum, one) => sum + (one - mean) * (one - mean), 0);
   return Math.sqrt(squares / parts.length);
 }
+
+export const balancedAllocationDefinition = {
+  name: 'NodeResourcesBalancedAllocation',
+  isDefault: true,
+  points: SCORES,
+  optionalPoints: ['preScore'],
+  create: balancedAllocation,
+  args: argsFor('NodeResourcesBalancedAllocation', {
+    resources: v.optional(
+      v.pipe(
+        resources(1),
+        v.check((all) => isDistinct(all.map((one) => one.name)), 'name each resource once'),
+      ),
+    ),
+  }),
+} as const satisfies PluginDefinition;

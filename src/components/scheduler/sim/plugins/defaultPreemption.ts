@@ -1,9 +1,13 @@
+import * as v from 'valibot';
 import { matches, requirementsOf } from '../../../../kube/labelSelectors';
 import type { Pod, PodDisruptionBudget } from '../../../../kube/types';
+import { integer } from '../../../values';
 import type { Candidate, NodeInfo, Preemption, TieRule } from '../../types';
 import { type Counted, fitError } from '../fitError';
 import type { Failure, PluginFactory } from '../framework';
 import { priorityOf, withoutPod, withPod } from '../nodeCache';
+import { argsFor, percentage } from '../pluginArgs';
+import type { PluginDefinition } from '../pluginDefinition';
 
 interface PreemptionArgs {
   /** So many candidates are enough: the larger of both. */
@@ -160,3 +164,20 @@ export function leastHarmful(all: readonly Candidate[]): Preemption | null {
   const candidates = all.map((one) => ({ ...one, lostBy: lostBy(one) }));
   return { ...best, candidates, decidedBy: lostBy(second) };
 }
+
+export const defaultPreemptionDefinition = {
+  name: 'DefaultPreemption',
+  isDefault: true,
+  points: ['preEnqueue', 'postFilter'],
+  create: defaultPreemption,
+  args: v.pipe(
+    argsFor('DefaultPreemption', {
+      minCandidateNodesPercentage: v.optional(percentage),
+      minCandidateNodesAbsolute: v.optional(integer(0, 2 ** 31 - 1)),
+    }),
+    v.check(
+      ({ args }) => args.minCandidateNodesPercentage !== 0 || args.minCandidateNodesAbsolute !== 0,
+      'minCandidateNodesPercentage cannot be zero at the same time as minCandidateNodesAbsolute',
+    ),
+  ),
+} as const satisfies PluginDefinition;

@@ -2,6 +2,7 @@ import type { Node } from '../../../../kube/types';
 import type { NodeInfo } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
 import { aggregated, type Tally, tally } from '../nodeCache';
+import type { PluginDefinition } from '../pluginDefinition';
 
 const MEBIBYTE = 1024 * 1024;
 /** Less than this is fetched in no time; more than that, for each container, makes no difference any more. */
@@ -64,3 +65,10 @@ const HOLDERS = {
     if (node !== null) for (const image of imagesOf(node).keys()) tally(counts, image, 1, sign);
   },
 };
+
+export const imageLocalityDefinition = {
+  name: 'ImageLocality',
+  isDefault: true,
+  points: ['score'],
+  create: imageLocality,
+} as const satisfies PluginDefinition;

@@ -1,52 +1,58 @@
-import type { PluginName } from '../../schedulerConfig';
-import type { Configurable } from '../../schema';
-import type { PluginFactory } from '../framework';
-import { balancedAllocation } from './balancedAllocation';
-import { defaultPreemption } from './defaultPreemption';
-import { dynamicResources } from './dynamicResources';
-import { expression } from './expression';
-import { imageLocality } from './imageLocality';
-import { interPodAffinity } from './interPodAffinity';
-import { nodeAffinity } from './nodeAffinity';
-import { nodeName } from './nodeName';
-import { nodePorts } from './nodePorts';
-import { nodeResourcesFit } from './nodeResourcesFit';
-import { nodeUnschedulable } from './nodeUnschedulable';
-import { nodeVolumeLimits } from './nodeVolumeLimits';
-import { podTopologySpread } from './podTopologySpread';
-import { prioritySort } from './prioritySort';
-import { schedulingGates } from './schedulingGates';
-import { taintToleration } from './taintToleration';
-import { volumeBinding } from './volumeBinding';
-import { volumeRestrictions } from './volumeRestrictions';
-import { volumeZone } from './volumeZone';
+import type { Point } from '../../schedulerConfig';
+import type { PluginDefinition } from '../pluginDefinition';
+import { balancedAllocationDefinition } from './balancedAllocation';
+import { defaultBinderDefinition } from './defaultBinder';
+import { defaultPreemptionDefinition } from './defaultPreemption';
+import { dynamicResourcesDefinition } from './dynamicResources';
+import { expressionDefinition } from './expression';
+import { imageLocalityDefinition } from './imageLocality';
+import { interPodAffinityDefinition } from './interPodAffinity';
+import { nodeAffinityDefinition } from './nodeAffinity';
+import { nodeNameDefinition } from './nodeName';
+import { nodePortsDefinition } from './nodePorts';
+import { nodeResourcesFitDefinition } from './nodeResourcesFit';
+import { nodeUnschedulableDefinition } from './nodeUnschedulable';
+import { nodeVolumeLimitsDefinition } from './nodeVolumeLimits';
+import { podTopologySpreadDefinition } from './podTopologySpread';
+import { prioritySortDefinition } from './prioritySort';
+import { schedulingGatesDefinition } from './schedulingGates';
+import { taintTolerationDefinition } from './taintToleration';
+import { volumeBindingDefinition } from './volumeBinding';
+import { volumeRestrictionsDefinition } from './volumeRestrictions';
+import { volumeZoneDefinition } from './volumeZone';
 
-/** A plugin that takes `args` does not fit here until `schema.ts` says how they are written. */
-type Factories = {
-  readonly [N in Exclude<PluginName, 'DefaultBinder'>]: PluginFactory<
-    N extends Configurable ? never : unknown
-  >;
-};
+/** In their default order, with their weights and the points that the real ones extend (apis/config/v1/default_plugins.go). */
+export const REGISTERED = [
+  schedulingGatesDefinition,
+  prioritySortDefinition,
+  nodeUnschedulableDefinition,
+  nodeNameDefinition,
+  taintTolerationDefinition,
+  nodeAffinityDefinition,
+  nodePortsDefinition,
+  nodeResourcesFitDefinition,
+  volumeRestrictionsDefinition,
+  nodeVolumeLimitsDefinition,
+  volumeBindingDefinition,
+  volumeZoneDefinition,
+  podTopologySpreadDefinition,
+  interPodAffinityDefinition,
+  dynamicResourcesDefinition,
+  defaultPreemptionDefinition,
+  balancedAllocationDefinition,
+  imageLocalityDefinition,
+  defaultBinderDefinition,
+  expressionDefinition,
+] as const;
+export const REGISTRY: readonly PluginDefinition[] = REGISTERED;
 
-/** Their order, weights and extension points stand in `schedulerConfig.ts`. DefaultBinder is `binding.ts` itself. */
-export const PLUGINS: Factories = {
-  SchedulingGates: schedulingGates,
-  PrioritySort: prioritySort,
-  NodeUnschedulable: nodeUnschedulable,
-  NodeName: nodeName,
-  TaintToleration: taintToleration,
-  NodeAffinity: nodeAffinity,
-  NodePorts: nodePorts,
-  NodeResourcesFit: nodeResourcesFit,
-  VolumeRestrictions: volumeRestrictions,
-  NodeVolumeLimits: nodeVolumeLimits,
-  VolumeBinding: volumeBinding,
-  VolumeZone: volumeZone,
-  PodTopologySpread: podTopologySpread,
-  InterPodAffinity: interPodAffinity,
-  DynamicResources: dynamicResources,
-  DefaultPreemption: defaultPreemption,
-  NodeResourcesBalancedAllocation: balancedAllocation,
-  ImageLocality: imageLocality,
-  Expression: expression,
-};
+type Row = (typeof REGISTERED)[number];
+export type PluginName = Row['name'];
+type Extending<P extends Point, R = Row> = R extends Row
+  ? [P & R['points'][number]] extends [never]
+    ? never
+    : R['name']
+  : never;
+
+/** Optional entries for the plugins of the given extension points. Readers need a fallback for a plugin without one. */
+export type ByPlugin<P extends Point, V> = Readonly<Partial<Record<Extending<P>, V>>>;

@@ -1,9 +1,12 @@
+import * as v from 'valibot';
 import { SortedMap } from '../../../../kernel/sortedMap';
 import { selects } from '../../../../kube/labelSelectors';
 import type { Node, Pod, PodAffinityTerm } from '../../../../kube/types';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
 import { BEST, extentOf, type PluginFactory, unresolvable, unschedulable } from '../framework';
 import { aggregated, labelOf, mindsOthers, type Tally, tally } from '../nodeCache';
+import { argsFor, percentage } from '../pluginArgs';
+import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
 
 interface InterPodAffinityArgs {
   /** What it is worth that a running pod requires the newcomer's company. */
@@ -257,3 +260,15 @@ function changesDomains(pod: Pod, { before, after }: ClusterEvent): boolean {
     [...sought(pod), ...shunned(pod)].some((term) => domainOf(then, term) !== domainOf(now, term))
   );
 }
+
+export const interPodAffinityDefinition = {
+  name: 'InterPodAffinity',
+  isDefault: true,
+  weight: 2,
+  points: [...FILTERS, ...SCORES],
+  create: interPodAffinity,
+  args: argsFor('InterPodAffinity', {
+    hardPodAffinityWeight: v.optional(percentage),
+    ignorePreferredTermsOfExistingPods: v.optional(v.boolean()),
+  }),
+} as const satisfies PluginDefinition;

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { isMet, matches, requirementsOf } from '../../../../kube/labelSelectors';
 import type {
   Affinity,
@@ -9,6 +10,8 @@ import type {
 } from '../../../../kube/types';
 import type { Values } from '../../../explanation';
 import { normalized, type PluginFactory, type PreFiltered, unresolvable } from '../framework';
+import { argsFor, percentage, word } from '../pluginArgs';
+import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
 
 type NodeAffinity = NonNullable<Affinity['nodeAffinity']>;
 
@@ -151,3 +154,40 @@ export function unmetBy(
     .sort((a, b) => a.length - b.length);
   return [...unmet(requirementsOf({ matchLabels: selector }), labels), ...closest];
 }
+
+const requirement = v.pipe(
+  v.strictObject({
+    key: word,
+    operator: v.picklist(['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']),
+    values: v.optional(v.array(v.string())),
+  }),
+  v.check(({ operator, values = [] }) => {
+    if (operator === 'Gt' || operator === 'Lt') return /^-?\d+$/.test(values.join());
+    return operator.endsWith('In') === values.length > 0;
+  }, 'write values for In and NotIn, one whole number for Gt and Lt, none for the others'),
+);
+const term = v.strictObject({
+  matchExpressions: v.optional(v.array(requirement)),
+  matchFields: v.optional(v.array(requirement)),
+});
+
+export const nodeAffinityDefinition = {
+  name: 'NodeAffinity',
+  isDefault: true,
+  weight: 2,
+  points: [...FILTERS, ...SCORES],
+  optionalPoints: ['preFilter', 'preScore'],
+  create: nodeAffinity,
+  args: argsFor('NodeAffinity', {
+    addedAffinity: v.optional(
+      v.strictObject({
+        requiredDuringSchedulingIgnoredDuringExecution: v.optional(
+          v.strictObject({ nodeSelectorTerms: v.array(term) }),
+        ),
+        preferredDuringSchedulingIgnoredDuringExecution: v.optional(
+          v.array(v.strictObject({ weight: percentage, preference: term })),
+        ),
+      }),
+    ),
+  }),
+} as const satisfies PluginDefinition;

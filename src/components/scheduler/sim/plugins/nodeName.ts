@@ -1,4 +1,5 @@
 import { type PluginFactory, unresolvable } from '../framework';
+import type { PluginDefinition } from '../pluginDefinition';
 
 /** A pod that names its node goes nowhere else (plugins/nodename). Such a pod seldom comes here: it has its node. */
 export const nodeName: PluginFactory = () => ({
@@ -9,3 +10,10 @@ export const nodeName: PluginFactory = () => ({
       ? null
       : unresolvable("node(s) didn't match the requested node name", { wanted: nodeName }),
 });
+
+export const nodeNameDefinition = {
+  name: 'NodeName',
+  isDefault: true,
+  points: ['filter'],
+  create: nodeName,
+} as const satisfies PluginDefinition;

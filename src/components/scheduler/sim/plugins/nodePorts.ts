@@ -1,5 +1,6 @@
 import type { Pod } from '../../../../kube/types';
 import { type PluginFactory, unschedulable } from '../framework';
+import { FILTERS, type PluginDefinition } from '../pluginDefinition';
 
 /** Ports of the node itself are there once (plugins/nodeports). */
 export const nodePorts: PluginFactory = () => ({
@@ -60,3 +61,10 @@ function clashing(pod: Pod, other: Pod): HostPort | undefined {
     ),
   );
 }
+
+export const nodePortsDefinition = {
+  name: 'NodePorts',
+  isDefault: true,
+  points: FILTERS,
+  create: nodePorts,
+} as const satisfies PluginDefinition;

@@ -1,9 +1,14 @@
+import * as v from 'valibot';
 import { isSince } from '../../../../kube/release';
 import type { Node, Pod } from '../../../../kube/types';
 import type { Values } from '../../../explanation';
+import { integer } from '../../../values';
+import { STRATEGIES, strategyOf } from '../../schedulerConfig';
 import type { Amounts, NodeInfo, Refusal, Snapshot } from '../../types';
 import { BEST, type PluginFactory } from '../framework';
 import { usageOf } from '../nodeCache';
+import { argsFor, percentage, resources, word, words } from '../pluginArgs';
+import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
 import { allocatableOf, isExtended, isScalar, requestsOf, scoredRequestsOf } from '../podRequests';
 
 interface FitArgs {
@@ -214,3 +219,44 @@ function onShape(utilization: number, shape: readonly Point[]): number {
   const rise = (right.score - left.score) * 10 * (utilization - left.utilization);
   return left.score * 10 + Math.trunc(rise / (right.utilization - left.utilization));
 }
+
+const shape = v.pipe(
+  v.array(v.strictObject({ utilization: percentage, score: integer(0, 10) })),
+  v.minLength(1, 'at least one point must be specified'),
+  v.check(
+    (points) => points.every((one, i) => one.utilization > (points[i - 1]?.utilization ?? -1)),
+    'values must be sorted in increasing order',
+  ),
+);
+
+export const nodeResourcesFitDefinition = {
+  name: 'NodeResourcesFit',
+  isDefault: true,
+  points: [...FILTERS, ...SCORES],
+  optionalPoints: ['preScore'],
+  create: nodeResourcesFit,
+  args: argsFor('NodeResourcesFit', {
+    ignoredResources: words,
+    ignoredResourceGroups: v.optional(
+      v.array(v.pipe(word, v.regex(/^[^/]*$/, "resource group name can't contain '/'"))),
+    ),
+    scoringStrategy: v.optional(
+      v.strictObject({
+        type: v.picklist(STRATEGIES),
+        resources: v.optional(resources(100)),
+        requestedToCapacityRatio: v.optional(v.strictObject({ shape })),
+      }),
+    ),
+  }),
+  validate: (profile) => {
+    const { type, requestedToCapacityRatio } = strategyOf(profile);
+    if (type !== 'RequestedToCapacityRatio' || requestedToCapacityRatio !== undefined) return [];
+    return [
+      {
+        path: ['pluginConfig'],
+        message: `${type} has no shape`,
+        remedy: "add requestedToCapacityRatio: { shape: […] } to the profile's scoringStrategy",
+      },
+    ];
+  },
+} as const satisfies PluginDefinition;

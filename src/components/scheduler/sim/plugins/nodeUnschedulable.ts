@@ -1,5 +1,6 @@
 import type { Node, Taint } from '../../../../kube/types';
 import { type PluginFactory, unresolvable } from '../framework';
+import type { PluginDefinition } from '../pluginDefinition';
 import { tolerates } from '../taints';
 
 /** What a cordon stands for. */
@@ -34,3 +35,10 @@ export const nodeUnschedulable: PluginFactory = () => ({
 function isCordoned({ spec }: Node): boolean {
   return spec?.unschedulable === true;
 }
+
+export const nodeUnschedulableDefinition = {
+  name: 'NodeUnschedulable',
+  isDefault: true,
+  points: ['filter'],
+  create: nodeUnschedulable,
+} as const satisfies PluginDefinition;

@@ -2,6 +2,7 @@ import { type CSINode, claimsOf, driverOf, MIGRATED } from '../../../../kube/sto
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Refusal, Snapshot } from '../../types';
 import { type PluginFactory, unschedulable } from '../framework';
+import { FILTERS, type PluginDefinition } from '../pluginDefinition';
 import { claimIn, classIn, isOwnClaim, volumeIn } from '../volumes';
 
 /** A driver attaches only so many volumes to a node, as its CSINode says (plugins/nodevolumelimits/csi.go). */
@@ -86,3 +87,11 @@ function excess(own: readonly Attachment[], node: NodeInfo, snapshot: Snapshot):
   });
   return over.length === 0 ? null : unschedulable('node(s) exceed max volume count', ...over);
 }
+
+export const nodeVolumeLimitsDefinition = {
+  name: 'NodeVolumeLimits',
+  isDefault: true,
+  points: FILTERS,
+  optionalPoints: ['preFilter'],
+  create: nodeVolumeLimits,
+} as const satisfies PluginDefinition;

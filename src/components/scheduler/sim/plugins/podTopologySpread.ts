@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { matches, requirementsOf, withLabelKeys } from '../../../../kube/labelSelectors';
 import type {
   LabelSelector,
@@ -8,6 +9,7 @@ import type {
   Service,
   TopologySpreadConstraint,
 } from '../../../../kube/types';
+import { integer } from '../../../values';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
 import {
   BEST,
@@ -18,6 +20,8 @@ import {
   unschedulable,
 } from '../framework';
 import { aggregated, labelOf, labelsOf, type Tally, tally } from '../nodeCache';
+import { argsFor, isDistinct, word } from '../pluginArgs';
+import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
 import { isWanted } from './nodeAffinity';
 import { untolerated } from './taintToleration';
 
@@ -290,3 +294,40 @@ function changesDomains(pod: Pod, { action, before, after }: ClusterEvent): bool
     return hasKeys(then, constraints) || hasKeys(now, constraints);
   return constraints.some(({ topologyKey: key }) => labelOf(then, key) !== labelOf(now, key));
 }
+
+const policy = v.optional(v.picklist(['Honor', 'Ignore']));
+/** Without a selector: that is deduced for each pod. */
+const constraints = v.pipe(
+  v.array(
+    v.strictObject({
+      maxSkew: integer(1, 2 ** 31 - 1),
+      topologyKey: word,
+      whenUnsatisfiable: v.picklist(['DoNotSchedule', 'ScheduleAnyway']),
+      minDomains: v.optional(integer(1, 2 ** 31 - 1)),
+      nodeAffinityPolicy: policy,
+      nodeTaintsPolicy: policy,
+    }),
+  ),
+  v.check(
+    (all) => isDistinct(all.map((one) => `${one.topologyKey} ${one.whenUnsatisfiable}`)),
+    'write each pair of topologyKey and whenUnsatisfiable once',
+  ),
+);
+
+export const podTopologySpreadDefinition = {
+  name: 'PodTopologySpread',
+  isDefault: true,
+  weight: 2,
+  points: [...FILTERS, ...SCORES],
+  create: podTopologySpread,
+  args: v.pipe(
+    argsFor('PodTopologySpread', {
+      defaultingType: v.optional(v.picklist(['System', 'List'])),
+      defaultConstraints: v.optional(constraints),
+    }),
+    v.check(
+      ({ args }) => args.defaultingType === 'List' || (args.defaultConstraints ?? []).length === 0,
+      'write defaultingType: List beside defaultConstraints',
+    ),
+  ),
+} as const satisfies PluginDefinition;

@@ -1,4 +1,5 @@
 import { type PluginFactory, unresolvable } from '../framework';
+import type { PluginDefinition } from '../pluginDefinition';
 
 /** A pod with gates is not tried until somebody has removed them all (plugins/schedulinggates). */
 export const schedulingGates: PluginFactory = () => ({
@@ -10,3 +11,10 @@ export const schedulingGates: PluginFactory = () => ({
     return unresolvable(`waiting for scheduling gates: [${gates}]`, { gates });
   },
 });
+
+export const schedulingGatesDefinition = {
+  name: 'SchedulingGates',
+  isDefault: true,
+  points: ['preEnqueue'],
+  create: schedulingGates,
+} as const satisfies PluginDefinition;

@@ -2,6 +2,7 @@ import { isSince } from '../../../../kube/release';
 import type { Node, Pod, Taint } from '../../../../kube/types';
 import { normalizedReverse, type PluginFactory, unresolvable } from '../framework';
 import { nodesOf } from '../nodeCache';
+import { type PluginDefinition, SCORES } from '../pluginDefinition';
 import { tolerates } from '../taints';
 
 /** Taints keep pods away that do not tolerate them (plugins/tainttoleration). */
@@ -61,3 +62,11 @@ function isSoft({ effect }: Taint): boolean {
 export function untolerated(pod: Pod, node: Node): Taint | undefined {
   return node.spec?.taints?.find((taint) => !isSoft(taint) && !tolerates(pod, taint));
 }
+
+export const taintTolerationDefinition = {
+  name: 'TaintToleration',
+  isDefault: true,
+  weight: 3,
+  points: ['filter', ...SCORES],
+  create: taintToleration,
+} as const satisfies PluginDefinition;

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { isSameJson } from '../../../../kernel/json';
 import { keyOf } from '../../../../kube/api';
 import { matches } from '../../../../kube/labelSelectors';
@@ -23,8 +24,11 @@ import {
 } from '../../../../kube/storage';
 import type { KubeObject, Node, NodeSelectorTerm, Pod } from '../../../../kube/types';
 import type { Values } from '../../../explanation';
+import { integer } from '../../../values';
 import type { Refusal, Snapshot } from '../../types';
 import { type PluginFactory, type PreBinding, type PreBound, unresolvable } from '../framework';
+import { argsFor } from '../pluginArgs';
+import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
 import { claimIn, classIn, isDelayed, isOwnClaim, noClaim, volumeIn } from '../volumes';
 import { unmetBy } from './nodeAffinity';
 
@@ -276,3 +280,12 @@ function checkOrdered(written: KubeObject, node: Node, snapshot: Snapshot): PreB
   if (!reaches(node, volume)) return misplaced(volume, node);
   return isBound(claim) ? 'done' : 'waits';
 }
+
+export const volumeBindingDefinition = {
+  name: 'VolumeBinding',
+  isDefault: true,
+  points: [...FILTERS, ...SCORES, 'reserve', 'preBind'],
+  optionalPoints: ['preScore'],
+  create: volumeBinding,
+  args: argsFor('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
+} as const satisfies PluginDefinition;

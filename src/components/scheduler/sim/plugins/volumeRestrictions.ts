@@ -1,6 +1,7 @@
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo } from '../../types';
 import { type PluginFactory, unschedulable } from '../framework';
+import { FILTERS, type PluginDefinition } from '../pluginDefinition';
 import { claimIn, isOwnClaim, namedClaimsOf, noClaim } from '../volumes';
 
 /** Some disks serve one pod of a node, and some claims one pod of the whole cluster (plugins/volumerestrictions). */
@@ -92,3 +93,10 @@ function shares(pod: Pod, other: Pod): boolean {
     namedClaimsOf(pod).some(({ key }) => held.includes(key))
   );
 }
+
+export const volumeRestrictionsDefinition = {
+  name: 'VolumeRestrictions',
+  isDefault: true,
+  points: FILTERS,
+  create: volumeRestrictions,
+} as const satisfies PluginDefinition;

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../../kube/types';
 import type { NodeInfo, Refusal, Snapshot } from '../../types';
 import { type PluginFactory, unresolvable } from '../framework';
 import { labelOf } from '../nodeCache';
+import { FILTERS, type PluginDefinition } from '../pluginDefinition';
 import {
   claimIn,
   classIn,
@@ -93,3 +94,11 @@ function noVolume(given: PersistentVolumeClaim, snapshot: Snapshot): Refusal {
       })
     : unresolvable('PersistentVolume had no name', unbound);
 }
+
+export const volumeZoneDefinition = {
+  name: 'VolumeZone',
+  isDefault: true,
+  points: FILTERS,
+  optionalPoints: ['preFilter'],
+  create: volumeZone,
+} as const satisfies PluginDefinition;

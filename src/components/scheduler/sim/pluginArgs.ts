@@ -1,0 +1,26 @@
+import * as v from 'valibot';
+import { integer } from '../../values';
+
+/** Building blocks for the schemas of plugin args. */
+
+/** Builds the schema of one `pluginConfig` entry from the fields of the plugin's args. */
+export function argsFor<const N extends string, F extends v.ObjectEntries>(plugin: N, fields: F) {
+  const kind = v.optional(v.literal(`${plugin}Args`));
+  return v.strictObject({
+    name: v.literal(plugin),
+    args: v.strictObject({ ...fields, apiVersion: API_VERSION, kind }),
+  });
+}
+
+export const word = v.pipe(v.string(), v.nonEmpty('write a name'));
+export const words = v.optional(v.array(word));
+export const percentage = integer(0, 100);
+export const API_VERSION = v.optional(v.literal('kubescheduler.config.k8s.io/v1'));
+
+export function isDistinct(values: readonly string[]): boolean {
+  return new Set(values).size === values.length;
+}
+
+export function resources(heaviest: number) {
+  return v.array(v.strictObject({ name: word, weight: v.optional(integer(0, heaviest)) }));
+}
