@@ -268,6 +268,8 @@ export interface SimPart {
   ): readonly Founded[];
   /** What comes with its installation; it is there before the API server answers anybody. */
   addons?(kube: KubeSpec): readonly Addon[];
+  /** RBAC rules of its kube-system service accounts that the bootstrap policy lacks, by account name. */
+  readonly accountRules?: Readonly<Record<string, readonly string[]>>;
   /** Short names of whoever comes into play only through what is done; they exist from the beginning and wait. */
   joining?(cluster: ClusterSpec, done: readonly Deed[]): readonly string[];
   /** What a bystander sees of it: objects by their keys in a frame. */

@@ -1,7 +1,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import { CLOUD_MANAGER, CLOUD_RIGHTS } from '../cloud/types';
-import type { SimPart } from '../contract';
+import type { Parts, SimPart } from '../contract';
 import { memberId } from '../etcd/members';
 import type { KubeSpec } from '../spec';
 import { fetchAdmissionCel } from './cel';
@@ -30,6 +30,7 @@ export const apiserver: SimPart = {
           endpoints: etcd.members.map(memberId),
           at: i,
         }),
+        ...collectAddOns(kube as KubeSpec, parts),
       },
       starts: true,
     })),
@@ -49,9 +50,18 @@ export const apiserver: SimPart = {
   outcomeFrom: 'etcd',
 };
 
+/** The accounts to install beside the bootstrap policy. The field is absent when there are none. */
+function collectAddOns({ cloud }: KubeSpec, parts?: Parts): Pick<ApiServerState, 'addOns'> {
+  const addOns = {
+    ...(cloud && { [CLOUD_MANAGER]: CLOUD_RIGHTS }),
+    ...parts?.controllers?.accountRules,
+  };
+  return Object.keys(addOns).length === 0 ? {} : { addOns };
+}
+
 function stateOf(
   name: string,
-  { epoch, release, apiserver, kubelets, hasMetrics, cloud }: KubeSpec,
+  { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
@@ -76,7 +86,6 @@ function stateOf(
     },
     nodes: kubelets.map((one) => one.name),
     ...(hasMetrics && { metrics: {} }),
-    ...(cloud && { addOns: { [CLOUD_MANAGER]: CLOUD_RIGHTS } }),
     cache: NO_CACHE,
     inFlight: [],
     seating: {},

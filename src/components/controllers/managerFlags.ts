@@ -80,11 +80,15 @@ export function usualOf(name: ManagerFlag, release: Release): string {
 }
 
 /** A text = the last words of a manager that does not start. */
-export function flagsOf(line: CommandLine, release: Release): ManagerFlags | string {
+export function flagsOf(
+  line: CommandLine,
+  release: Release,
+  registeredNames: readonly string[] = [],
+): ManagerFlags | string {
   const usual = Object.fromEntries(MANAGER_FLAGS.map((name) => [name, usualOf(name, release)]));
   const flags = unknownFlag(release, 'manager', line) ?? valuesOf(FLAGS, { ...usual, ...line });
   if (typeof flags === 'string') return flags;
-  const faults = [...new Set([...unknownIn(flags), ...faultsOfWorkers(flags)])];
+  const faults = [...new Set([...unknownIn(flags, registeredNames), ...faultsOfWorkers(flags)])];
   if (faults.length > 0) return faults.length === 1 ? faults.join() : `[${faults.join(', ')}]`;
   if (flags['kube-api-qps'] > 0 && flags['kube-api-burst'] <= 0)
     return 'burst is required to be greater than 0 when RateLimiter is not set and QPS is set to greater than 0';
@@ -217,9 +221,10 @@ function canonical(word: string): string | null {
 
 const unsigned = (word: string) => word.replace(/^-/, '');
 
-function unknownIn({ controllers }: ManagerFlags): string[] {
+function unknownIn({ controllers }: ManagerFlags, registeredNames: readonly string[]): string[] {
   return controllers
     .filter((word) => word !== '*' && canonical(unsigned(word)) === null)
+    .filter((word) => !registeredNames.includes(unsigned(word)))
     .map((word) => `${JSON.stringify(unsigned(word))} is not in the list of known controllers`);
 }
 
@@ -231,6 +236,8 @@ export function isSwitchedOn(
 ): boolean {
   const isPart = name === 'taint-eviction-controller' && !isSince(release, 29);
   const own = isPart ? 'node-lifecycle-controller' : name;
-  const said = controllers.find((word) => word !== '*' && canonical(unsigned(word)) === own);
+  const said = controllers.find(
+    (word) => word !== '*' && (canonical(unsigned(word)) ?? unsigned(word)) === own,
+  );
   return said === undefined ? controllers.includes('*') : !said.startsWith('-');
 }

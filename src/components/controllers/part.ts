@@ -3,7 +3,7 @@ import type { SimPart } from '../contract';
 import { certificate, type KubeSpec } from '../spec';
 import { newManager, viewControllers } from './sim/machinery/managing';
 import { asStaticPod } from './sim/machinery/staticPod';
-import { controllersIn, controllersProcess } from './sim/manager';
+import { CONTROLLERS, controllersIn, controllersProcess } from './sim/manager';
 import type { ControllersState } from './types';
 
 /** kube-controller-manager, as the simulation knows it. */
@@ -18,6 +18,9 @@ export const controllers: SimPart = {
       state: stateOf(name, kube as KubeSpec, seed), // there are names only then
       starts: true,
     })),
+  accountRules: Object.fromEntries(
+    CONTROLLERS.flatMap(({ name, account = name, rules }) => (rules ? [[account, rules]] : [])),
+  ),
   machineOf: (id) => id.slice(id.indexOf('/') + 1),
   outcomeFrom: 'controllers',
   outcome: ({ world }) => ({

@@ -81,8 +81,10 @@ describe('the components', () => {
     remove('/apis/apps/v1/namespaces/default/deployments/web');
     cluster.for(3);
     expect([...denials(booted), ...denials(cluster), ...pods()]).toEqual([]);
-    for (const { name, account = name } of CONTROLLERS)
-      expect(get(`${RBAC}/clusterrolebindings/system:controller:${account}`)).toBe('200');
+    for (const { name, account = name, rules } of CONTROLLERS)
+      expect(
+        get(`${RBAC}/clusterrolebindings/system:${rules ? '' : 'controller:'}${account}`),
+      ).toBe('200');
   });
 
   test.each([

@@ -104,9 +104,13 @@ it('stops at a flag that its release has lost, as an API server does', () => {
 });
 
 describe('--controllers', () => {
+  const names = CONTROLLERS.map(({ name }) => name);
   const on = (controllers: string, minor = 34) =>
-    CONTROLLERS.map(({ name }) => name).filter((name) =>
-      isSwitchedOn(name, flagsOf({ controllers }, RELEASE) as ManagerFlags, { ...RELEASE, minor }),
+    names.filter((name) =>
+      isSwitchedOn(name, flagsOf({ controllers }, RELEASE, names) as ManagerFlags, {
+        ...RELEASE,
+        minor,
+      }),
     );
 
   it('knows each by its name, old names too; the first word holds', () => {
@@ -116,6 +120,14 @@ describe('--controllers', () => {
     ]);
     expect(on('*,-deployment')).toHaveLength(CONTROLLERS.length - 1);
     expect(on('-deployment')).toEqual([]);
+  });
+
+  it('accepts a name that Kubernetes does not have only if such a controller is registered', () => {
+    const line = { controllers: '*,-own-controller' };
+    expect(flagsOf(line, RELEASE)).toBe('"own-controller" is not in the list of known controllers');
+    const flags = flagsOf(line, RELEASE, ['own-controller']) as ManagerFlags;
+    expect(isSwitchedOn('own-controller', flags, RELEASE)).toBe(false);
+    expect(isSwitchedOn('job-controller', flags, RELEASE)).toBe(true);
   });
 
   it('takes taint eviction for a part of node lifecycle before 1.29', () => {

@@ -69,7 +69,12 @@ export function controllersIn({ cluster, parts }: Pick<Watched, 'cluster' | 'par
 export const controllersProcess = (controllers: readonly Controller[]) =>
   managerOf({
     controllers,
-    flagsOf,
+    flagsOf: (line, release) =>
+      flagsOf(
+        line,
+        release,
+        controllers.map(({ name }) => name),
+      ),
     isSwitchedOn,
     collector: { controller: garbageCollector, tend: tendMonitors },
   });

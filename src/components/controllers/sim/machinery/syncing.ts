@@ -50,6 +50,11 @@ export interface Controller<M = unknown> {
   readonly name: string;
   /** The service account of kube-system with whose rights it asks, if that has another name. */
   readonly account?: string;
+  /**
+   * RBAC rules for a controller that Kubernetes does not have, written as in `bootstrapPolicy.json`. The API server
+   * creates the account, a ClusterRole and its binding. Upstream controllers already have theirs.
+   */
+  readonly rules?: readonly string[];
   /** In its events, if it has another name there. */
   readonly signs?: string;
   /** Without this flag it does not start, whatever --controllers says. */
