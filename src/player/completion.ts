@@ -71,18 +71,6 @@ function filesIn(world: ClusterWorld): string[] {
 }
 
 const FORMATS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns='];
-/** Commands whose words are names of one kind, which is not written. */
-const IMPLIED: Readonly<Record<string, string>> = {
-  cordon: 'node',
-  uncordon: 'node',
-  drain: 'node',
-  'top node': 'node',
-  'top pod': 'pod',
-  logs: 'pod',
-  exec: 'pod',
-  attach: 'pod',
-  'port-forward': 'pod',
-};
 /** Those whose words are no objects that exist. */
 const NAMELESS = /^(create|run|apply|replace|diff|config|api-|version|cluster-info|events|auth)/;
 
@@ -128,7 +116,7 @@ function ofKubectl(world: ClusterWorld, words: readonly string[], word: string):
 
   const [type, name] = word.split('/');
   if (type !== undefined && name !== undefined) return namesOf(type).map((one) => `${type}/${one}`);
-  const written = IMPLIED[found.command.name] ?? argsOf(found.words)[0];
+  const written = found.command.impliedKind ?? argsOf(found.words)[0];
   if (written !== undefined) return namesOf(written);
   const listed = word.slice(0, word.lastIndexOf(',') + 1);
   return KINDS.filter(({ isQuestion }) => !isQuestion).map(({ resource }) => listed + resource);

@@ -284,6 +284,7 @@ const SESSION_FLAGS: Flags = {
 export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
   {
     name: 'top pod',
+    impliedKind: 'pod',
     aliases: ['top pods', 'top po'],
     about: 'Show what pods use; needs a metrics server',
     usage: '[NAME | -l SELECTOR]',
@@ -293,6 +294,7 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
   },
   {
     name: 'top node',
+    impliedKind: 'node',
     aliases: ['top nodes', 'top no'],
     about: 'Show what nodes use; needs a metrics server',
     usage: '[NAME | -l SELECTOR]',
@@ -302,6 +304,7 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
   },
   {
     name: 'logs',
+    impliedKind: 'pod',
     about: 'Ask for the log of a container; those of the model print nothing',
     usage: 'POD|TYPE/NAME [-c CONTAINER]',
     // Each is true of a log that is empty, and no other is ever shown.
@@ -323,6 +326,7 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
   ...(['exec', 'attach'] as const).map(
     (name): KubectlCommand => ({
       name,
+      impliedKind: 'pod',
       about: `Ask to ${name === 'exec' ? 'run a command in' : 'join'} a container; those of the model let nobody in`,
       usage: `POD|TYPE/NAME [-c CONTAINER]${name === 'exec' ? ' -- COMMAND' : ''}`,
       flags: SESSION_FLAGS,
@@ -332,6 +336,7 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
   ),
   {
     name: 'port-forward',
+    impliedKind: 'pod',
     about: 'Ask for a port of a pod; those of the model cannot be reached',
     usage: 'POD|TYPE/NAME [LOCAL:]REMOTE',
     flags: {},

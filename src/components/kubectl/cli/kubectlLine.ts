@@ -109,11 +109,11 @@ export function commandIn(
   for (let length = Math.min(3, positions.length); length > 0; length -= 1) {
     const own = positions.slice(0, length);
     const name = own.map((i) => words[i]).join(' ');
-    if (Object.hasOwn(LEFT_OUT, name)) return null;
     const command = KUBECTL_COMMANDS.find(
       (one) => one.name === name || one.aliases?.includes(name),
     );
     if (command !== undefined) return { command, words: words.filter((_, i) => !own.includes(i)) };
+    if (Object.hasOwn(LEFT_OUT, name)) return null;
   }
   return null;
 }

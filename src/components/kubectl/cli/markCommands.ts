@@ -362,6 +362,7 @@ const WRITERS: readonly Writer[] = [
   ...(['cordon', 'uncordon'] as const).map(
     (name): KubectlCommand => ({
       name,
+      impliedKind: 'node',
       about: name === 'cordon' ? 'Close a node to new pods' : 'Open a node to new pods again',
       usage: 'NODE',
       flags: NODE_FLAGS,
@@ -372,6 +373,7 @@ const WRITERS: readonly Writer[] = [
   ),
   {
     name: 'drain',
+    impliedKind: 'node',
     about: 'Close a node and evict its pods',
     usage: 'NODE [--ignore-daemonsets] [--delete-emptydir-data] [--force]',
     flags: {

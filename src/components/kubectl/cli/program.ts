@@ -35,6 +35,8 @@ export interface KubectlCommand {
   readonly flags: Flags;
   /** Flags that the real one has and this one has not: they are refused as that, not as unknown. */
   readonly lacks?: readonly string[];
+  /** For Tab completion: the kind that the arguments name when no type is written, as `node` in `drain NAME`. */
+  readonly impliedKind?: string;
   run(shell: Shell): Program;
 }
 
