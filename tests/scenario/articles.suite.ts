@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/scenario/types';
 import { SHIPPED, told } from './shipped';
 
 const RENEW = `The pages for readers without JavaScript would tell of another run. Renew the record and commit it:
-  UPDATE=1 npx vitest run tests/scenario/shipped -t "articles"`;
+  npm run regenerate`;
 
 function factsNow(scenario: Scenario) {
   const { history, branchOf } = told(scenario, scenario.seed);

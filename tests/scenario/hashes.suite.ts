@@ -8,7 +8,7 @@ import { lettersOf, SEEDS, SHIPPED, seedsOf, told } from './shipped';
 const FILE = 'tests/scenario/hashes.json';
 const RENEW = `The traces of shipped scenarios have changed. Links that carry a fingerprint will say so to their readers.
 If the change is meant (a corrected rule, an edited scenario), renew the file and commit it with the change:
-  ORRERY_FULL=1 UPDATE=1 npx vitest run tests/scenario/shipped -t "leaves the trace"
+  npm run regenerate
 Where a released rule has changed, raise ENGINE in src/link/link.ts as well.
 If it is not, something in the engine depends on what it should not depend on.`;
 
