@@ -12,6 +12,7 @@ import {
 import type { EventView, TimelineView } from '../../components/contract';
 import type { Lang } from '../../i18n/text';
 import type { SeekTarget } from '../../player/types';
+import { later } from '../../ui/later';
 import { pointIn } from '../../ui/size';
 import { Canvas, LaneLabels, Playhead, PreviewRing, useWidth } from './Canvas';
 import { draw } from './draw';
@@ -332,6 +333,7 @@ function usePainting(canvas: RefObject<HTMLElement | null>, input: Painted): voi
 
 /** Kept when it has come: another timeline has it at once. */
 let loaded: Extras | null = null;
+const loadExtras = later(() => import('./extras'));
 
 /** The parts that come after the first picture; null until they are there. */
 function useExtras(): Extras | null {
@@ -339,7 +341,7 @@ function useExtras(): Extras | null {
   useEffect(() => {
     if (loaded !== null) return;
     let isMounted = true;
-    import('./extras').then(
+    loadExtras().then(
       ({ extras: parts }) => {
         loaded = parts;
         if (isMounted) setExtras(parts);
