@@ -116,7 +116,7 @@ describe('npm run find', () => {
       stdout: expect.stringContaining(`✓ fingerprint ${said}`),
     });
     expect(replay.stdout).toContain((await run(sim, [file, '--hash'])).stdout);
-    expect(await run(sim, [link.replace(`h=${said}`, 'h=00000000')])).toMatchObject({
+    expect(await run(sim, [link.replace(`h=${said}`, 'h=t00000000')])).toMatchObject({
       status: 1,
       stdout: expect.stringContaining(`but here it is ${said}`),
     });
